@@ -57,7 +57,7 @@ func ExampleSky() {
 	// Output:
 	// The sky plot shows 6 satellites.
 	// The fixes lie from −111 to 77.4 m east and from −64.8 to 89.8 m north of the receiver.
-	// 197 of 200 fixes lie inside the predicted 95 % ellipse.
+	// 197 of 200 position fixes lie inside the predicted 95 % error ellipse.
 }
 
 // The message takes 10 ms, so a smaller skew does not show.

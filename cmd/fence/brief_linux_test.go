@@ -33,7 +33,7 @@ func TestEveryAlgorithmIsBriefOnATerminal(t *testing.T) {
 
 func TestAllAndPipesKeepEveryEvent(t *testing.T) {
 	const name = "multicast/causal"
-	const whose = "the Lamport and vector timestamps are computed from the log; they are not the algorithm's own"
+	const whose = "The Lamport and vector timestamps are computed from the log, not by the algorithm."
 	p, piped := OpenPTY(t), Fence("run", name)
 	brief, code, _ := p.Shows(80, "run", name)
 	all, allCode, _ := p.Shows(120, "run", name, "--all")

@@ -20,7 +20,7 @@ var Family = protocol.Family{
 	Reads:  "check bound read state discard promoted",
 	Algorithms: []protocol.Algorithm{
 		byCristian{oneStamp: true}.algorithm("cristian", "Cristian's algorithm: "+
-			"takes the server's time plus half the round trip (F. Cristian, Distributed Computing 3, 1989)"),
+			"takes the server's time plus half the round trip. See F. Cristian, Distributed Computing 3, 1989"),
 		byCristian{}.algorithm("cristian-handling",
 			"Cristian's algorithm with handling time: subtracts the server's handling time from the round trip"),
 		byCristian{several: true, averages: true}.algorithm("cristian-average",
@@ -28,14 +28,14 @@ var Family = protocol.Family{
 		byCristian{several: true}.algorithm("cristian-best",
 			"Cristian's algorithm with the best of k: sends k requests and uses the one with the shortest round trip"),
 		{Name: "berkeley", Source: "Berkeley algorithm: a time daemon polls the clocks and corrects them to their " +
-			"average (R. Gusella and S. Zatti, IEEE Transactions on Software Engineering 15(7), 1989)", Timed: true,
+			"average. See R. Gusella and S. Zatti, IEEE Transactions on Software Engineering 15(7), 1989", Timed: true,
 			Endures: map[string]string{"outliers": "1", "fault": "at 15s crash P1"}, Survives: pollsOn(protocol.Crash),
 			Formulas: messages(func(p *params) int { return 3 * (p.n - 1) }), Written: formulaTexts("3(n−1)·rounds"),
 			Nodes: nodes(func(p *params) []sim.Node {
 				return protocol.Nodes(p.n, func(int) sim.Process { return &berkeley{keeper: keeper{params: p}} })
 			})},
-		{Name: "ntp", Source: "NTP: filters each server's samples, then selects the servers that agree (D. " +
-			"Mills and others, RFC 5905, 2010)", Timed: true, Endures: oneLiar,
+		{Name: "ntp", Source: "NTP: filters each server's samples, then selects the servers that agree. See D. " +
+			"Mills and others, RFC 5905, 2010", Timed: true, Endures: oneLiar,
 			Survives: pollsOn(protocol.AllFaults), Nodes: nodes(byNTP{}.nodes),
 			Formulas: messages(func(p *params) int { return 2 * p.n * p.servers }),
 			Written:  formulaTexts("2n·servers·rounds")},
@@ -48,13 +48,13 @@ var Family = protocol.Family{
 		oneWay("gps", "GPS: a receiver in each machine solves for position and time", "GPS", fromSatellites),
 		oneWay("atomic", "Atomic clock: each machine reads the time from its own atomic clock", "atomic", fromAtomic),
 		{Name: "cristian-any-answer", Source: "Cristian's algorithm without reply matching: " +
-			"mistakes a late reply for the reply to its latest request; try poll=30ms", Twin: true, Timed: true,
+			"mistakes a late reply for the reply to its latest request. Try poll=30ms", Twin: true, Timed: true,
 			Breaks: []string{WithinBound}, Endures: map[string]string{"poll": "30ms"}, Nodes: nodes(byCristian{oneStamp: true, anyAnswer: true}.nodes)},
 		{Name: "ntp-trusting", Source: "NTP without selection: follows the nearest server, " +
-			"even if its time is wrong; try liars=1", Twin: true, Timed: true,
+			"even if its time is wrong. Try liars=1", Twin: true, Timed: true,
 			Breaks: []string{WithinBound}, Endures: oneLiar, Nodes: nodes(byNTP{trusting: true}.nodes)},
 		{Name: "ntp-steps-back", Source: "NTP with backward steps: sets a clock back if it is far ahead, " +
-			"as ntpd does; try offset=1s", Twin: true, Timed: true,
+			"as ntpd does. Try offset=1s", Twin: true, Timed: true,
 			Breaks: []string{Forward}, Endures: map[string]string{"offset": "1s"}, Nodes: nodes(byNTP{stepsBack: true}.nodes)},
 	},
 	Rules: []protocol.Rule{

@@ -18,9 +18,11 @@ import (
 func Resynchronise(ctx context.Context, delta time.Duration, ppm float64) (frame.Frame, error) {
 	rho, err := clock.PPM(ppm)
 	interval := float64(delta) * float64(clock.MaxRate) / float64(2*rho)
-	if err != nil || rho < 1 || ppm > 1000 || delta < 10*time.Microsecond {
-		return frame.Frame{}, pkg.Errorf("skew = %v, drift = %v: skew must be at least 10µs, "+
-			"and drift from 0.001 to 1000 ppm", delta, ppm)
+	if err != nil || rho < 1 || ppm > 1000 {
+		return frame.Frame{}, pkg.Errorf("drift = %v: must be from 0.001 to 1000 ppm", ppm)
+	}
+	if delta < 10*time.Microsecond {
+		return frame.Frame{}, pkg.Errorf("skew = %v: must be at least 10µs", delta)
 	}
 	if interval > float64(maxDuration/2) {
 		return frame.Frame{}, pkg.Errorf("the resynchronisation interval δ/(2ρ) is %.1f days: "+
@@ -43,8 +45,8 @@ func Resynchronise(ctx context.Context, delta time.Duration, ppm float64) (frame
 		worst := (slices.Max(offsets) - slices.Min(offsets)).Round(delta / 1000) // the formula leaves out terms in ρ²
 		t.add(fmt.Sprintf("%v × δ/(2ρ)", times), poll.Seconds(), worst, worst <= delta)
 	}
-	return t.frame(fmt.Sprintf("Two clocks drift apart, each at ρ = %v ppm (a second in %.3g days). "+
-		"They may differ by at most δ = %v", ppm,
+	return t.frame(fmt.Sprintf("Two clocks drift in opposite directions. Each drifts at ρ = %v ppm, "+
+		"which is one second in %.3g days. The clocks may differ by at most δ = %v", ppm,
 		1e6/ppm/86400, delta), "interval", "interval_s", "worst_skew_ms", "within_delta")
 }
 
@@ -69,7 +71,8 @@ func Elapsed(context.Context) (frame.Frame, error) {
 		from, to := midnight-takes/2, midnight+takes/2
 		t.add(c.what, takes, m.Wall(to).Sub(m.Wall(from)), m.Monotonic(to).Sub(m.Monotonic(from)))
 	}
-	return t.frame("One operation, timed by two clocks", "meanwhile", "true_ms", "wall_ms", "monotonic_ms")
+	return t.frame("A wall clock and a monotonic clock time the same operation", "meanwhile", "true_ms", "wall_ms",
+		"monotonic_ms")
 }
 
 // LeaseDanger lets a server and a holder each count a lease of 10 s on its own wall clock, one of which is wrong. The lease is in danger while

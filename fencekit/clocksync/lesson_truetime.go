@@ -65,8 +65,9 @@ func TrueTime(ctx context.Context) (frame.Frame, error) {
 	}
 	bounds := sliceutil.Map(claimsOf(l, trace.KindBound), claim.boundMS)
 	low, high := slices.Min(bounds), slices.Max(bounds)
-	return t.frame(fmt.Sprintf("The uncertainty rises from %.1f to %.1f ms (mean %.1f ms). Each of %s transactions "+
-		"starts right after another. A pair is misordered if its timestamps are in reverse order",
+	return t.frame(fmt.Sprintf("The clock's uncertainty rises from %.1f to %.1f ms (mean %.1f ms). Each of %s "+
+		"transactions starts right after another. Two transactions are misordered if the later one has the "+
+		"earlier timestamp",
 		low, high, (low+high)/2, frame.Grouped(pairs)),
 		"reported", "mean_wait_ms", "misordered_pct", "misordered_pct_low", "misordered_pct_high")
 }

@@ -39,11 +39,13 @@ var knobs = []protocol.Knob{
 	{Name: "servers", Label: "servers", Default: "3",
 		Meaning: "how many servers ntp asks; the other algorithms ask only the first"},
 	{Name: "liars", Label: "liars", Default: "0",
-		Meaning: "how many servers, counted from the first, have a clock that is ahead by the parameter lie; " +
-			"berkeley uses outliers instead"},
+		Meaning: "how many servers, counted from the first, have a clock that is ahead. " +
+			"The parameter \"lie\" says how far. The Berkeley algorithm uses \"outliers\" instead"},
 	{Name: "outliers", Label: "outliers", Default: "0",
-		Meaning: "how many clients, counted from the last, have a clock that is behind by the parameter lie"},
-	{Name: "lie", Label: "error of liars", Default: "1s", Meaning: "the clock error of liars and outliers"},
+		Meaning: "how many clients, counted from the last, have a clock that is behind. " +
+			"The parameter \"lie\" says how far"},
+	{Name: "lie", Label: "error of liars", Default: "1s",
+		Meaning: "the error of the clocks that \"liars\" and \"outliers\" select"},
 	{Name: "tolerance", Label: "tolerance", Default: "50ms",
 		Meaning: "berkeley averages the largest group of clocks that differ by at most this"},
 	{Name: "satellites", Label: "satellites", Default: "8", Meaning: "how many satellites a GPS receiver sees"},

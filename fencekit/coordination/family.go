@@ -16,18 +16,18 @@ var Family = protocol.Family{
 	Events: "acked (with a seat field): a seat that is sold twice",
 	Reads:  "request acked give-up event-applied begin end", Network: network, Sketch: sketch,
 	Algorithms: []protocol.Algorithm{
-		{Name: "none", Source: "No coordination: each site decides alone and tells the others (see P. " +
-			"Bailis et al., PVLDB 8(3), 2014)",
+		{Name: "none", Source: "No coordination: each site decides alone and tells the others. See P. " +
+			"Bailis et al., PVLDB 8(3), 2014",
 			Timed: true, FIFO: true, Breaks: []string{SoldOnce}, Nodes: sites(newIndependent, nil)},
-		{Name: "lease", Source: "Lease: a site acquires a lease for each order (after C. Gray and D. Cheriton, " +
-			"SOSP, 1989)",
+		{Name: "lease", Source: "Lease: a site acquires a lease for each order. It is based on C. Gray and D. " +
+			"Cheriton, SOSP, 1989",
 			Timed: true, FIFO: true, Breaks: []string{SoldOnce}, Nodes: sites(newHolder, servers(false))},
 		{Name: "fenced-lease", Source: "Lease with fencing tokens: a site acquires a lease for each order, " +
-			"and the store refuses old tokens (after M. Burrows, OSDI, 2006)",
+			"and the store refuses old tokens. It is based on M. Burrows, OSDI, 2006",
 			Timed: true, FIFO: true, Nodes: sites(newHolder, servers(true)),
 			Survives: protocol.Survival{Faults: protocol.AllFaults, Spared: []string{"L", "S"}}},
-		{Name: "consensus", Source: "State machine replication: each order is an entry in a Raft log (D. " +
-			"Ongaro and J. Ousterhout, USENIX ATC, 2014)",
+		{Name: "consensus", Source: "State machine replication: each order is an entry in a Raft log. See D. " +
+			"Ongaro and J. Ousterhout, USENIX ATC, 2014",
 			Timed: true, FIFO: true, Nodes: sites(newReplicated, nil),
 			Survives: protocol.Survival{Faults: protocol.AllFaults, StayDown: protocol.Minority}},
 	},
@@ -47,7 +47,8 @@ var Family = protocol.Family{
 	},
 	Knobs: []protocol.Knob{
 		{Name: "workload", Label: "workload", Default: "seats",
-			Meaning: "seats (none may be sold twice) or likes (no invariant)"},
+			Meaning: "what is ordered. With \"seats\", no seat may be sold twice. With \"likes\", " +
+				"there is no such rule"},
 		{Name: "orders", Label: "orders", Default: "5",
 			Meaning: "the number of orders in each of the three phases: no faults, a partition, stalled messages"},
 		{Name: "stalls", Label: "stall probability", Default: "0.1",

@@ -181,12 +181,12 @@ func (o *oracle) explain(d *declaration) audit.Verdict {
 	case alreadyBroken:
 		why = "it was real, and the abort of a victim has already broken it"
 	case noCycle:
-		why = "it is a phantom: there is no cycle"
+		why = "it is a phantom, since there is no cycle"
 	case onlyCollapsed:
-		why = "it is a phantom: there is no cycle between branches; " + cycle +
+		why = "it is a phantom, since there is no cycle between branches. The cycle " + cycle +
 			" appears only when the branches of a transaction are merged"
 	case onlyOverTime:
-		why = "it is a phantom: a cycle appears only when views from different times are combined"
+		why = "it is a phantom, since a cycle appears only when views from different times are combined"
 	}
 	of := ""
 	if d.members != nil {

@@ -56,11 +56,11 @@ var algorithms = []protocol.Algorithm{
 		FIFO: true, Breaks: []string{Resolved},
 		Nodes: design{site: always(ignore{})}.nodes},
 	{Name: "chandy-misra-haas", Source: "Chandy-Misra-Haas edge chasing: probes follow the wait-for graph, " +
-		"and an added second lap confirms a cycle (K. M. Chandy, J. Misra and L. M. Haas, ACM TOCS 1(2), 1983)",
+		"and an added second lap confirms a cycle. See K. M. Chandy, J. Misra and L. M. Haas, ACM TOCS 1(2), 1983",
 		FIFO: true, Formulas: none("phantoms"), Nodes: design{site: always(chandyMisraHaas{})}.nodes,
 		Written: zeroText("phantoms")},
-	{Name: "central", Source: "Centralised deadlock detection: polls the sites twice, and counts only the waits " +
-		"seen both times (after G. S. Ho and C. V. Ramamoorthy, IEEE TSE 8(6), 1982)",
+	{Name: "central", Source: "Centralised deadlock detection: polls the sites twice, " +
+		"and counts only the waits seen both times. It is based on G. S. Ho and C. V. Ramamoorthy, IEEE TSE 8(6), 1982",
 		FIFO: true, Formulas: none("phantoms"),
 		Written: zeroText("phantoms"),
 		Nodes: design{site: always(alarming{}),
@@ -78,7 +78,7 @@ var algorithms = []protocol.Algorithm{
 		Written: zeroText("deadlocks"),
 		Nodes:   design{site: always(askingFirst{}), coordinator: func(*config) sim.Process { return &gatekeeper{} }}.nodes},
 	{Name: "banker", Source: "Banker's algorithm: a single site grants a lock only if all transactions can still " +
-		"finish (after E. W. Dijkstra, EWD 123, 1965)", FIFO: true, Formulas: none("deadlocks"),
+		"finish. It is based on E. W. Dijkstra, EWD 123, 1965", FIFO: true, Formulas: none("deadlocks"),
 		Written: zeroText("deadlocks"),
 		Nodes:   design{site: func() strategy { return &banker{} }, oneSite: true}.nodes},
 

@@ -312,7 +312,8 @@ func (o *oracle) commit(b *branch) {
 	t := b.txn
 	if c := t.robbed; c != nil {
 		o.unlocked = append(o.unlocked, protocol.Broken([]int{c.from, c.to, o.now},
-			"%s commits, although its lock on %s has gone to %s: both may have written", t.name, c.lock.name, o.subject(&o.log.Events[c.to]).name))
+			"%s commits, although its lock on %s has gone to %s, so both may have written",
+			t.name, c.lock.name, o.subject(&o.log.Events[c.to]).name))
 	}
 	if b.name == t.name {
 		t.committed = o.now

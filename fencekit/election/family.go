@@ -19,14 +19,14 @@ var Family = protocol.Family{
 	Events: "announce, begin and end (span=leader): two leaders at once, and processes without a live leader",
 	Reads:  "begin end announce applied",
 	Algorithms: []protocol.Algorithm{
-		{Name: "bully", Source: "Bully algorithm: a process wins if no higher id answers in time (textbook version, " +
-			"after H. Garcia-Molina, IEEE Transactions on Computers C-31(1), 1982; in the paper, " +
-			"the winner first halts all lower ids)",
+		{Name: "bully", Source: "Bully algorithm: a process wins if no higher id answers in time. This textbook " +
+			"version is based on H. Garcia-Molina, IEEE Transactions on Computers C-31(1), 1982. In the paper, " +
+			"the winner first halts all lower ids",
 			Timed: true, Endures: leaderCrashes,
 			Survives: recovers, Waives: notRound, Nodes: setup{by: newBully}.nodes, Formulas: messages(bullyMessages),
 			Written: formulaTexts("n²−1")},
-		{Name: "ring", Source: "Ring election: a message collects ids until a process finds its own id in it, and " +
-			"the highest id wins (textbook version, after G. Le Lann, IFIP Congress, 1977)",
+		{Name: "ring", Source: "Ring election: a message collects ids until a process finds its own id in it, " +
+			"and the highest id wins. This textbook version is based on G. Le Lann, IFIP Congress, 1977",
 			Timed: true, Endures: leaderCrashes,
 			Survives: recovers, Nodes: setup{by: withRing(false)}.nodes, Formulas: messages(ringMessages),
 			Written: formulaTexts("2n")},
@@ -35,11 +35,11 @@ var Family = protocol.Family{
 			Endures: map[string]string{"fault": "at 500us crash P1", "until": "1s"}, Nodes: setup{by: withRing(true)}.nodes,
 			Formulas: messages(ringMessages), Endless: circles, Written: formulaTexts("2n")},
 		{Name: "chang-roberts", Source: "Chang-Roberts ring election: only the highest id gets around the ring, " +
-			"and a second round announces the winner (E. Chang and R. Roberts, CACM 22(5), 1979)", FIFO: true,
+			"and a second round announces the winner. See E. Chang and R. Roberts, CACM 22(5), 1979", FIFO: true,
 			Waives: notRound, Nodes: setup{by: withIDs(false), untimed: true}.nodes, Formulas: messages(changRobertsMessages),
 			Written: formulaTexts("3n−1")},
-		{Name: "raft", Source: "Raft leader election: a process asks for votes after a random timeout, and wins " +
-			"with a majority (D. Ongaro and J. Ousterhout, USENIX ATC, 2014, section 5.2)",
+		{Name: "raft", Source: "Raft leader election: a process asks for votes after a random timeout, " +
+			"and wins with a majority. See D. Ongaro and J. Ousterhout, USENIX ATC, 2014, section 5.2",
 			Timed: true, Breaks: []string{Highest}, Endures: leaderCrashes,
 			Nodes: setup{by: newRaft(false), random: true}.nodes, Waives: []string{OneLeader, NoCircle}, // a replaced leader learns it late
 			Survives: watched(protocol.Survival{Faults: protocol.AllFaults, StayDown: protocol.Minority})},
@@ -82,23 +82,25 @@ var Family = protocol.Family{
 		{Name: "starters", Label: "starters", Default: "1",
 			Meaning: "how many processes notice at the start that there is no leader; " +
 				"in raft, all wait for a random timeout"},
-		{Name: "first", Label: "first starter", Default: "1", Meaning: "the lowest id among the starters"},
+		{Name: "first", Label: "first starter", Default: "1",
+			Meaning: "the lowest id among the processes that start an election"},
 		{Name: "ring", Label: "ring", Meaning: "the order of the ring, such as P1,P3,P2, or random; empty means by id"},
 		{Name: "watch", Label: "monitoring time", Default: "0ms",
-			Meaning: "the time until which processes monitor the leader to detect a crash; " +
-				"if a fault names the leader, the default is long enough to detect it"},
+			Meaning: "the time until which processes monitor the leader to detect a crash. " +
+				"If a fault names the leader, the default is long enough to detect that fault"},
 		{Name: "beat", Label: "heartbeat period", Default: "20ms",
 			Meaning: "the time between two heartbeats or pings, and between two writes"},
-		{Name: "detector", Label: "detector", Default: "heartbeats", Meaning: "how a crash is detected: " +
-			"heartbeats sent by the leader, or pings that it answers; raft always uses heartbeats"},
-		{Name: "patience", Label: "patience", Default: "1.0", Meaning: "scales the timeouts: " +
-			"1 allows for the longest message delay, and less than 1 can time out too early"},
+		{Name: "detector", Label: "detector", Default: "heartbeats", Meaning: "whether a crash is detected by " +
+			"\"heartbeats\" from the leader or by \"pings\" to it. Raft always uses heartbeats"},
+		{Name: "patience", Label: "patience", Default: "1.0", Meaning: "a factor for the timeouts. At 1, " +
+			"they allow for the longest message delay. Below 1, they can expire too early"},
 		{Name: "timeout", Label: "election timeout", Default: "uniform(150ms,300ms)",
 			Meaning: "the election timeout of raft, a distribution"},
 		{Name: "behind", Label: "processes behind", Default: "0",
 			Meaning: "in raft, how many entries each process's log is behind the next process's"},
 		{Name: "writes", Label: "writes", Default: "0",
-			Meaning: "how many times a leader writes to a store S, which gives it a token and refuses older ones"},
+			Meaning: "how many times a leader writes to the store S. The store gives each leader a token, " +
+				"and refuses older tokens"},
 	},
 
 	Question: costQuestion, Teaching: teaching,

@@ -18,7 +18,7 @@ func TestTheHighestTakesOverWhenItIsBack(t *testing.T) {
 		for _, s := range []protocol.Setting{s, s.With("watch", "2s"), s.With("watch", "2s").With("detector", "pings")} {
 			l := frame.Must(Family.Run(t.Context(), name, s)).Log
 			if v := Family.JudgeBy(Agreed, l,
-				protocol.Ended(l)); v.Sentence != "every running process follows P4 (3 in total)" {
+				protocol.Ended(l)); v.Sentence != "every running process follows P4 (3 checked)" {
 				t.Errorf("%s %s: %v", name, s.Flags(), v)
 			}
 			for _, p := range protocol.Spans(l, office) {
@@ -83,7 +83,7 @@ func TestARunSaysWhatItCannotBeBlamedFor(t *testing.T) {
 	for _, c := range [][3]string{
 		{"bully", "at 50ms crash P4", "leaders are watched only until 0ms"},
 		{"bully", "at 0ms crash P4; at 100ms restart P4",
-			`not guaranteed: bully does not guarantee "one leader at a time" under such faults`},
+			`the algorithm bully does not guarantee "one leader at a time" under such faults`},
 		{"bully", "at 0ms partition P1 <-> P2,P3,P4; at 1s heal",
 			"a healed partition, so the guarantees of bully may not hold. It tolerates a crash and a restart"},
 		{"chang-roberts", "at 0ms lose 1 for 1s",

@@ -41,7 +41,7 @@ func (x option) knob() protocol.Knob {
 	choices := strings.Split(x.values, "|")
 	k := protocol.Knob{Name: x.name, Label: x.label, Default: choices[0], Meaning: x.meaning}
 	if len(choices) > 1 {
-		k.Meaning = textutil.Join(choices, "or") + ": " + k.Meaning
+		k.Meaning += ". The value is " + textutil.Join(choices, "or")
 	}
 	if slices.Contains(leadKnobs, x.name) {
 		k.Needs = "lead"

@@ -30,8 +30,8 @@ func summary(l *trace.Log) []string {
 		return cmp.Or(strings.Join(words, " "), "all 0")
 	}
 	changed, remarks := reviewLog(l)
-	lines := []string{"parameters: " + cmp.Or(strings.Join(changed, " "), "the defaults"),
-		"totals: " + line(true), "counters: " + line(false)}
+	lines := []string{"Parameters that differ from the defaults: " + cmp.Or(strings.Join(changed, " "), "none"),
+		"Totals for the run: " + line(true), "Other counters of the audit: " + line(false)}
 	if leadOf(l) > 0 {
 		lines = append(lines, leadSummary(l))
 	}

@@ -29,12 +29,12 @@ var Family = protocol.Family{
 			Nodes:    members(func(_, n int) Algorithm { return &fifo{delivered: make([]int, n)} }),
 			Formulas: costs(copies, 1), Written: formulaTexts("n", "n−1", "delay")},
 		{Name: "causal", Source: "Causally ordered multicast: uses vector timestamps to deliver a message only " +
-			"after those that happened before it (K. Birman, A. Schiper and P. Stephenson, ACM TOCS 9(3), 1991)",
+			"after those that happened before it. See K. Birman, A. Schiper and P. Stephenson, ACM TOCS 9(3), 1991",
 			Breaks: []string{Total, Replicas},
 			Nodes:  members(withVectors(false)), Formulas: costs(copies, 1),
 			Written: formulaTexts("n", "n−1", "delay")},
 		{Name: "acknowledged", Source: "Totally ordered multicast: delivers in timestamp order, " +
-			"once every process has acknowledged (L. Lamport, CACM 21(7), 1978)", FIFO: true,
+			"once every process has acknowledged. See L. Lamport, CACM 21(7), 1978", FIFO: true,
 			Explored: concurrent, Nodes: members(func(_, _ int) Algorithm { return &acknowledged{} }),
 			Formulas: costs(func(n float64) (all, network float64) { return n + n*n, n*n - 1 }, 2),
 			Written:  formulaTexts("n+n²", "n²−1", "2·delay")},

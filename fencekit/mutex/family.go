@@ -27,7 +27,7 @@ var Family = protocol.Family{
 			Nodes: withCoordinator(coordinator{token: true}), Formulas: costs(always(3), 2, 2),
 			Written: formulaTexts("3", "2", "2")},
 		{Name: "ricart-agrawala", Source: "Ricart-Agrawala: a process enters once all others have replied, " +
-			"and replies carry timestamps too (G. Ricart and A. K. Agrawala, CACM 24(1), 1981)",
+			"and replies carry timestamps too. See G. Ricart and A. K. Agrawala, CACM 24(1), 1981",
 			Nodes:    clients(func(protocol.Setting, int) Algorithm { return &permission{} }),
 			Formulas: costs(perOther(2), 2, 1), Written: formulaTexts("2(n−1)", "2", "1")},
 		{Name: "ricart-agrawala-1981", Source: "Ricart-Agrawala as published in 1981: " +
@@ -35,10 +35,10 @@ var Family = protocol.Family{
 			Nodes:    clients(func(protocol.Setting, int) Algorithm { return &permission{published: true} }),
 			Formulas: costs(perOther(2), 2, 1), Written: formulaTexts("2(n−1)", "2", "1")},
 		{Name: "lamport-queue", Source: "Lamport's mutual exclusion: every process queues all requests in timestamp " +
-			"order (L. Lamport, CACM 21(7), 1978)", FIFO: true,
+			"order. See L. Lamport, CACM 21(7), 1978", FIFO: true,
 			Nodes: clients(withQueue), Formulas: costs(perOther(3), 2, 1), Written: formulaTexts("3(n−1)", "2", "1")},
-		{Name: "token-ring", Source: "Token ring: a token circulates, and only its holder may enter (G. Le Lann, " +
-			"IFIP Congress, 1977)", Breaks: []string{Fairness},
+		{Name: "token-ring", Source: "Token ring: a token circulates, and only its holder may enter. See G. " +
+			"Le Lann, IFIP Congress, 1977", Breaks: []string{Fairness},
 			Nodes: clients(withRing), Formulas: costs(atLoad(1, always(1)), math.NaN(), 1),
 			Written: formulaTexts("1", "", "1")},
 		{Name: "token-ring-regenerating",
@@ -48,12 +48,12 @@ var Family = protocol.Family{
 			Nodes: regenerating(1), Formulas: costs(atLoad(1, always(1)), math.NaN(), 1),
 			Written: formulaTexts("1", "", "1")},
 		{Name: "maekawa", Source: "Maekawa's voting algorithm: a process enters once its whole quorum has voted for " +
-			"it (M. Maekawa, ACM TOCS 3(2), 1985, as fixed by B. A. Sanders, 1987)",
+			"it. See M. Maekawa, ACM TOCS 3(2), 1985. It includes the fix by B. A. Sanders, 1987",
 			FIFO: true, Breaks: []string{Fairness},
 			Nodes: clients(withQuorum(false)), Formulas: costs(votes, 2, math.NaN()),
 			Written: formulaTexts("3(quorum−1)", "2", "")},
 		{Name: "bakery", Source: "Bakery algorithm: uses shared registers, and is first come, first served once a " +
-			"process has chosen its number (L. Lamport, CACM 17(8), 1974)", Breaks: []string{Fairness},
+			"process has chosen its number. See L. Lamport, CACM 17(8), 1974", Breaks: []string{Fairness},
 			Nodes: withMemory(false), Formulas: map[string]protocol.Formula{accessesPerEntry: atLoad(0, accessesAlone)},
 			Written: map[string]string{accessesPerEntry: "3n+1"}},
 		{Name: "token-ring-closing", Source: "Token ring with acknowledgements: " +
@@ -99,12 +99,14 @@ var Family = protocol.Family{
 	Repeated: map[string]string{"entries": "2", "tellers": "0"},
 	Knobs: []protocol.Knob{
 		{Name: "load", Label: "load", Default: "1.0",
-			Meaning: "demand for the critical section, 0 to 1: at 1 all ask again at once, at 0 only P1 asks"},
+			Meaning: "the demand for the critical section, from 0 to 1. At 0, only P1 asks. At 1, " +
+				"every process asks again as soon as it leaves"},
 		{Name: "work", Label: "work time", Default: "1ms", Meaning: "how long a process stays in the critical section"},
 		{Name: "entries", Label: "entries", Default: "5", Explored: "1",
 			Meaning: "how many times each process enters the critical section"},
 		{Name: "tellers", Label: "tellers", Default: "1000", Explored: "1",
-			Meaning: "how many processes notify a neighbour of each request, to test fairness; not counted as a cost"},
+			Meaning: "how many processes notify a neighbour of each request, to test fairness. " +
+				"These messages do not count as a cost"},
 	},
 
 	Question: costQuestion,

@@ -23,7 +23,7 @@ var Family = protocol.Family{
 	},
 	Algorithms: []protocol.Algorithm{
 		{Name: "gap-buffer", Source: "Resequencer: buffers a version until all earlier ones have arrived, " +
-			"and assumes that the broker loses none (G. Hohpe and B. Woolf, Enterprise Integration Patterns, 2003)",
+			"and assumes that the broker loses none. See G. Hohpe and B. Woolf, Enterprise Integration Patterns, 2003",
 			Survives: consumersBear(protocol.Duplicates), Nodes: withBuffer(buffered{}), Formulas: costs(1),
 			Written: formulaTexts("delay")},
 		{Name: "gap-buffer-replay", Source: "Resequencer with replay: buffers versions that arrive early, " +

@@ -22,7 +22,7 @@ func Example() {
 	// Output:
 	// wrote shown/01.png
 	// mutual exclusion: OK: processes entered the critical section 3 times, never two at once
-	// fair by happens-before: Unknown: this run does not test fairness: no waiting request happened before another
+	// fair by happens-before: Unknown: no waiting request happened before another, so this run does not test fairness
 	// every request granted: OK: no request is left waiting (3 in total)
 	// wrote shown/02.png
 	// wrote shown/03.png

@@ -146,27 +146,26 @@ func (f *Family) Excuses(algorithm string, l *trace.Log, verdicts []audit.Verdic
 		return nil
 	}
 	if fault := leadership.Missed(l); fault != "" {
-		all = append(all, fmt.Sprintf("no leader: %q did nothing, since there was no leader at that time", fault))
+		all = append(all, fmt.Sprintf("the fault %q did nothing, since there was no leader at that time", fault))
 	}
 	o, s := a.faultsOf(l), &a.Survives
 	if outside := append(sliceutil.Map((o.faults&^s.Faults).kinds(), Faults.String), o.beyond...); len(outside) > 0 {
-		all = append(all, fmt.Sprintf("unsupported fault: this run has %s, so the guarantees of %s may not hold. "+
-			"It tolerates %v",
+		all = append(all, fmt.Sprintf("this run has %s, so the guarantees of %s may not hold. It tolerates %v",
 			textutil.Join(outside, "and"), a.Name, s.Faults))
 	} else if _, setting, err := f.Logged(l.Header); err == nil && len(o.down) > s.stayDown(setting.N) {
-		all = append(all, fmt.Sprintf("too many crashes: with %s down for good, %s is safe but may make no progress",
+		all = append(all, fmt.Sprintf("with %s down for good, %s is safe but may make no progress",
 			textutil.Join(o.down, "and"), a.Name))
 	}
 	for _, v := range verdicts {
 		switch {
 		case v.Outcome != audit.Violated:
 		case a.Twin && slices.Contains(a.Breaks, v.Property):
-			all = append(all, fmt.Sprintf("broken on purpose: %s is designed to violate %q",
+			all = append(all, fmt.Sprintf("the algorithm %s is broken on purpose to violate %q",
 				a.Name, label.Rule(v.Property)))
 		case !a.promises(v.Property):
-			all = append(all, fmt.Sprintf("not guaranteed: %s does not guarantee %q", a.Name, label.Rule(v.Property)))
+			all = append(all, fmt.Sprintf("the algorithm %s does not guarantee %q", a.Name, label.Rule(v.Property)))
 		case s.waives(v.Property, o.faults):
-			all = append(all, fmt.Sprintf("not guaranteed: %s does not guarantee %q under such faults",
+			all = append(all, fmt.Sprintf("the algorithm %s does not guarantee %q under such faults",
 				a.Name, label.Rule(v.Property)))
 		}
 	}

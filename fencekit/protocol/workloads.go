@@ -23,7 +23,8 @@ type Workload struct {
 func (w Workload) String() string {
 	text := strings.Join(append([]string{fmt.Sprintf("-n %d", w.Setting.N)}, setFlags(w.Setting.Knobs)...), " ")
 	if w.Of != "" {
-		text += fmt.Sprintf(", the workload that catches %s: %s", w.Of, frame.Counted(w.States, "state"))
+		text += fmt.Sprintf(". This workload exposes the bug in %s, and has %s here",
+			w.Of, frame.Counted(w.States, "state"))
 	}
 	return text
 }

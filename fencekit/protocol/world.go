@@ -24,7 +24,8 @@ var delayKnob = Knob{Name: "delay", Label: "delay", Default: "uniform(1ms,9ms)",
 var worldKnobs = []Knob{
 	{Name: "loss", Label: "loss probability", Default: "0.0", Meaning: "the share of messages that are lost"},
 	{Name: "fault", Label: "fault",
-		Meaning: "faults to inject, such as: at 50ms crash P2; at 90ms restart P2; at 5ms lose 0.3 for 40ms"},
+		Meaning: "the faults to inject, separated by semicolons. Examples are \"at 50ms crash P2\", " +
+			"\"at 90ms restart P2\" and \"at 5ms lose 0.3 for 40ms\""},
 	{Name: "until", Label: "time limit", Default: "10m", Meaning: "the time limit of the run"},
 }
 

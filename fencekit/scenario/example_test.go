@@ -36,7 +36,7 @@ expect: [A -> C, D -> C, A -> D]
 	// every step happens: OK: all 4 steps happened, and nothing was pending at 15ms
 	// A -> C: OK: the events are ordered by the path A -> B -> C
 	// D -> C: OK: the events are ordered by the path D -> C
-	// A -> D: Violated: A and D are concurrent: neither could have influenced the other
+	// A -> D: Violated: A and D are concurrent, so neither could have influenced the other
 }
 
 // The worked example of vector clocks, and what a late message changes: times, and not a single stamp.
@@ -84,8 +84,8 @@ expect: [a || b]
 	fmt.Println(strings.Join(x.Expected[0].Counterexample.Moves, ", "))
 	fmt.Printf("%d executions, %d states, %g interleavings\n", x.Executions, x.States, x.Interleavings)
 	// Output:
-	// a || b: OK: a and b are concurrent: neither could have influenced the other
-	// a || b: Violated: after 5 moves: the events are ordered by the path a -> B receives rumour -> b
+	// a || b: OK: a and b are concurrent, so neither could have influenced the other
+	// a || b: Violated: after 5 moves, the events are ordered by the path a -> B receives rumour -> b
 	// start A, start B, A does a, rumour from A arrives at B, B does b
 	// 2 executions, 12 states, 9 interleavings
 }

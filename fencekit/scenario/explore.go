@@ -236,7 +236,7 @@ func (e *exploring) violated(i int, found *sim.Counterexample) error {
 		return fmt.Errorf("%s: replaying the counterexample's script gives %v instead of a violation",
 			e.s.expect[i].text, got)
 	}
-	got.Sentence = fmt.Sprintf("after %s: %s", frame.Counted(len(found.Moves), "move"), got.Sentence)
+	got.Sentence = fmt.Sprintf("after %s, %s", frame.Counted(len(found.Moves), "move"), got.Sentence)
 	e.x.Expected[i].Verdict = got
 	e.x.Expected[i].Counterexample = &Counterexample{Moves: found.Moves, Script: found.Config.Script, Run: run}
 	return nil

@@ -197,7 +197,7 @@ func TestExploreReservation(t *testing.T) {
 	if mine.Counterexample == nil {
 		t.Fatalf("got %v", mine.Verdict)
 	}
-	const want = "after 12 moves: it is the other way round, by the path eager-reserves -> eager-creates"
+	const want = "after 12 moves, the events are in the opposite order, by the path eager-reserves -> eager-creates"
 	if mine.Verdict.Sentence != want {
 		t.Errorf("got %q, want %q", mine.Verdict.Sentence, want)
 	}
@@ -338,7 +338,8 @@ func TestExplorationFrame(t *testing.T) {
 	}
 	lines := strings.Split(strings.NewReplacer(`""`, "", "\r", "").Replace(b.String()), "\n")
 	if lines[0] != "line,expected,outcome,why,moves,script" || lines[1] != "5,a -> b3,OK,it holds in every execution,," ||
-		!strings.HasPrefix(lines[2], `5,a || b1,Violated,after 8 moves: `) || !slices.Contains(lines, "start A at 1ms") {
+		!strings.HasPrefix(lines[2], `5,a || b1,Violated,"after 8 moves, `) ||
+		!slices.Contains(lines, "start A at 1ms") {
 		t.Errorf("got\n%s", b.String())
 	}
 }

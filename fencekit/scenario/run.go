@@ -130,10 +130,10 @@ func (r *Run) verdict() audit.Verdict {
 		return v
 	}
 	v.Outcome = audit.Unknown
-	v.Sentence = fmt.Sprintf("%d of %d steps did not happen: %s", left, total, strings.Join(waits, "; "))
+	v.Sentence = fmt.Sprintf("%d of %d steps did not happen. %s", left, total, strings.Join(waits, ". "))
 	if left == 0 {
-		v.Sentence = fmt.Sprintf("all %d steps happened, but some were not repeated after storage was lost: %s", total,
-			strings.Join(waits, "; "))
+		v.Sentence = fmt.Sprintf("all %d steps happened, but some were not repeated after storage was lost. %s", total,
+			strings.Join(waits, ". "))
 	}
 	if ended != "" {
 		v.Sentence += "; " + ended
@@ -160,7 +160,7 @@ func (r *Run) waiting(n, t int) string {
 	if life := r.told.lives[n]; life > 1 && up {
 		name += fmt.Sprintf(" (incarnation %d, restarted without storage)", life)
 	}
-	return fmt.Sprintf("%s waits at %s for %s", name, s.steps[steps[at]].id, r.reason(&s.steps[steps[at]]))
+	return fmt.Sprintf("%s waits at step %q for %s", name, s.steps[steps[at]].id, r.reason(&s.steps[steps[at]]))
 }
 
 // reason says what a step waits for.
@@ -180,17 +180,17 @@ func (r *Run) reason(x *step) string {
 	}
 	from := &s.steps[x.sender]
 	if r.happened[x.sender] < 0 {
-		return fmt.Sprintf("%s, which %s has not sent", x.message, s.nodes[from.node].name)
+		return fmt.Sprintf("message %q, which %s has not sent", x.message, s.nodes[from.node].name)
 	}
 	nth := r.told.times[x.sender]
 	name := r.told.message(x.sender, nth)
 	if r.told.arrived[receipt{x.sender, nth, x.node}] {
-		return name + ", which had arrived and was lost with the process"
+		return fmt.Sprintf("message %q, which had arrived and was lost with the process", name)
 	}
 	if why := r.lost(name, s.nodes[x.node].name); why != "" {
-		return fmt.Sprintf("%s, which was lost (%s)", name, why)
+		return fmt.Sprintf("message %q, which was lost (%s)", name, why)
 	}
-	return name + ", which is in transit"
+	return fmt.Sprintf("message %q, which is in transit", name)
 }
 
 // lost says why a message was lost on its way to a node, or "".

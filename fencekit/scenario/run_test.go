@@ -271,32 +271,39 @@ func TestVerdictNamesWhatWaits(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{
 		{"all went well", end, "OK: all 4 steps happened, and nothing was pending at 25ms"},
 		{"a loss", end + "network: [{rule: loss, p: 1, message: a}]\n",
-			"Unknown: 3 of 4 steps did not happen: B waits at b for a, which was lost (loss); C waits at d for c, which B has not sent"},
+			"Unknown: 3 of 4 steps did not happen. B waits at step \"b\" for message \"a\", which was lost (loss). " +
+				"C waits at step \"d\" for message \"c\", which B has not sent"},
 		{"a deadlock", "nodes: [A, B]\nprocesses:\n  A: [{recv: a1, message: y}, {send: x, to: B}]\n  B: [{recv: b1, message: x}, {send: y, to: A}]\n",
-			"Unknown: 4 of 4 steps did not happen: A waits at a1 for y, which B has not sent; B waits at b1 for x, which A has not sent"},
-		{"a crash", end + "faults: [{at: 1ms, crash: B}]\n", "Unknown: 3 of 4 steps did not happen: " +
-			"B waits at b for its process, which is down or has not started; C waits at d for c, which B has not sent"},
+			"Unknown: 4 of 4 steps did not happen. A waits at step \"a1\" for message \"y\", which B has not sent. " +
+				"B waits at step \"b1\" for message \"x\", which A has not sent"},
+		{"a crash", end + "faults: [{at: 1ms, crash: B}]\n", "Unknown: 3 of 4 steps did not happen. B waits at step " +
+			"\"b\" for its process, which is down or has not started. C waits at step \"d\" for message \"c\", " +
+			"which B has not sent"},
 		{"a mailbox that is lost", "nodes: [A, B]\nprocesses:\n  A: [{send: a, to: B}]\n  B: [{local: b, after: 50ms}, {recv: c, message: a}]\n" +
 			"faults: [{at: 20ms, crash: B}, {at: 30ms, restart: B}]\n",
-			"Unknown: 1 of 3 steps did not happen: B waits at c for a, which had arrived and was lost with the process"},
+			"Unknown: 1 of 3 steps did not happen. B waits at step \"c\" for message \"a\", " +
+				"which had arrived and was lost with the process"},
 		{"a message of an earlier life", "nodes: [A, B]\nprocesses:\n  A: [{send: a, to: B}]\n  B: [{local: b, after: 15ms}, {recv: c, message: a}, {local: d}]\n" +
 			"faults: [{at: 20ms, crash: B, stable: false}, {at: 30ms, restart: B}]\n",
-			"Unknown: all 4 steps happened, but some were not repeated after storage was lost: B (incarnation 2, " +
-				"restarted without storage) waits at c for a, which had arrived and was lost with the process"},
+			"Unknown: all 4 steps happened, but some were not repeated after storage was lost. B (incarnation 2, " +
+				"restarted without storage) waits at step \"c\" for message \"a\", " +
+				"which had arrived and was lost with the process"},
 		{"a later step that never happened", "nodes: [A, B]\nprocesses:\n  A: [{send: a, to: B}, {send: z, to: B, after: 1s}]\n  B: [{recv: c, message: a}, {recv: d, message: z}]\n" +
 			"faults: [{at: 20ms, crash: B, stable: false}, {at: 30ms, restart: B}]\n",
-			"Unknown: 1 of 4 steps did not happen: B (incarnation 2, restarted without storage) waits at c for a, " +
-				"which had arrived and was lost with the process"},
-		{"a limit", end + "until: 20ms\n", "Unknown: 1 of 4 steps did not happen: C waits at d for c, " +
-			"which is in transit; the time limit of 20ms was reached with 1 message in flight and 0 timers set"},
-		{"a time that does not come", end + "until: 2ms\n", "Unknown: 4 of 4 steps did not happen: A waits at a for " +
-			"its scheduled time; B waits at b for a, which A has not sent; C waits at d for c, " +
-			"which B has not sent; the time limit of 2ms was reached with 0 messages in flight and 1 timer set"},
-		{"a hold", end + "faults: [{at: 0s, hold: {a: A, b: B}}]\n", "Unknown: 3 of 4 steps did not happen: B waits " +
-			"at b for a, which is in transit; C waits at d for c, which B has not sent; the run stalled at 5ms, " +
-			"with 1 message held back"},
+			"Unknown: 1 of 4 steps did not happen. B (incarnation 2, restarted without storage) waits at step \"c\" " +
+				"for message \"a\", which had arrived and was lost with the process"},
+		{"a limit", end + "until: 20ms\n", "Unknown: 1 of 4 steps did not happen. C waits at step \"d\" for message " +
+			"\"c\", which is in transit; the time limit of 20ms was reached with 1 message in flight and 0 timers set"},
+		{"a time that does not come", end + "until: 2ms\n", "Unknown: 4 of 4 steps did not happen. A waits at step " +
+			"\"a\" for its scheduled time. B waits at step \"b\" for message \"a\", which A has not sent. C waits " +
+			"at step \"d\" for message \"c\", which B has not sent; the time limit of 2ms was reached with 0 " +
+			"messages in flight and 1 timer set"},
+		{"a hold", end + "faults: [{at: 0s, hold: {a: A, b: B}}]\n", "Unknown: 3 of 4 steps did not happen. B waits " +
+			"at step \"b\" for message \"a\", which is in transit. C waits at step \"d\" for message \"c\", " +
+			"which B has not sent; the run stalled at 5ms, with 1 message held back"},
 		{"a thread", "nodes: [A, B]\nprocesses:\n  A: {threads: {T: [{recv: a, message: x}], U: [{local: u, sync: a}]}}\n  B: [{local: b}, {send: x, to: A}]\n" +
-			"network: [{rule: drop}]\n", "Unknown: 2 of 4 steps did not happen: A/T waits at a for x, which was lost (drop); A/U waits at u for a"},
+			"network: [{rule: drop}]\n", "Unknown: 2 of 4 steps did not happen. A/T waits at step \"a\" for message " +
+			"\"x\", which was lost (drop). A/U waits at step \"u\" for message \"a\""},
 	} {
 		v := run(t, c.text).Verdict
 		if got := v.Outcome.String() + ": " + v.Sentence; got != c.want {
@@ -613,9 +620,10 @@ func TestSetRefuses(t *testing.T) {
 	}
 	for _, c := range []struct{ name, value, want string }{
 		{"nothing", "1",
-			`scenario: set: unknown setting "nothing"; must be MESSAGE.delay (goodbye), NODE.offset, NODE.drift ` +
-				`or NODE.start (Ann, Bob, Chat), ` +
-				"EVENT.after or EVENT.at (goodbye, decided, ringing, picked-up, left, shown), seed, until, max-events or title"},
+			`scenario: set: unknown setting "nothing". You can set seed, until, max-events or title. ` +
+				"For a message (goodbye), set MESSAGE.delay. For a process (Ann, Bob, Chat), set NODE.offset, " +
+				"NODE.drift or NODE.start. " +
+				"For an event (goodbye, decided, ringing, picked-up, left, shown), set EVENT.after or EVENT.at"},
 		{"phone.delay", "1s", `scenario: set: unknown setting "phone.delay"; must be `},
 		{"goodbye.delay", "soon", `scenario: set goodbye.delay = "soon": delay: "soon": at 1: unknown distribution`},
 		{"Ann.offset", "1", `scenario: set Ann.offset = "1": offset: "1" is not a duration`},

@@ -36,8 +36,9 @@ func (s *Scenario) Set(name, value string) (*Scenario, error) {
 	case dotted && (what == "after" || what == "at") && s.stepNamed(of) >= 0:
 		setStep(top, of, what, text)
 	default:
-		return nil, pkg.In("set").Errorf("unknown setting %q; must be MESSAGE.delay (%s), NODE.offset, NODE.drift or "+
-			"NODE.start (%s), EVENT.after or EVENT.at (%s), seed, until, max-events or title", textfile.Clip(name),
+		return nil, pkg.In("set").Errorf("unknown setting %q. You can set seed, until, max-events or title. For a "+
+			"message (%s), set MESSAGE.delay. For a process (%s), set NODE.offset, NODE.drift or NODE.start. "+
+			"For an event (%s), set EVENT.after or EVENT.at", textfile.Clip(name),
 			short(s.Messages()),
 			short(s.Nodes()), short(s.Events()))
 	}

@@ -90,15 +90,16 @@ func (c *crossings) check(s Snapshot, m Message, recorded bool) {
 		c.ofCut.raise("%s goes from %s to %s, but they do not both save in snapshot %s", m.Name, m.From, m.To, s.Name)
 	case m.Send > sender && m.Receipt < receiver:
 		c.orphans = append(c.orphans, protocol.Broken(witness,
-			"%s was sent after %s and received before %s: a restore from snapshot %s sends it again, so %s processes a duplicate",
+			"%s was sent after %s and received before %s. A restore from snapshot %s sends the message again, "+
+				"so %s processes a duplicate",
 			m.Name, s.saved(m.From), s.saved(m.To), s.Name, m.To))
 	case recorded || !s.mayBeInTransit(m):
 	case s.open[m.To] > 0:
 		c.ofChannels.raise("%s crosses the cut, and %s has not closed all its channels", m.Name, m.To)
 	default:
 		c.lost = append(c.lost, protocol.Broken(witness,
-			"%s was sent before %s and received after %s, but is not recorded in any channel: "+
-				"it is lost in a restore from snapshot %s",
+			"%s was sent before %s and received after %s. No channel recorded the message, "+
+				"so it is lost in a restore from snapshot %s",
 			m.Name, s.saved(m.From), s.saved(m.To), s.Name))
 	}
 }
@@ -128,7 +129,8 @@ func (c *crossings) checkRecorded(s Snapshot, near []Message) map[Message]bool {
 					"process's save (%s)", name, e.Place())
 			default:
 				c.extra = append(c.extra, protocol.Broken([]int{c.first[name].Send, i},
-					"%s is recorded in a channel more often than it was in transit: after a restore from snapshot %s it arrives twice", name, s.Name))
+					"%s is recorded in a channel more often than it was in transit. "+
+						"After a restore from snapshot %s, the message arrives twice", name, s.Name))
 			}
 		}
 	}

@@ -21,8 +21,8 @@ var Family = protocol.Family{
 	Reads:  "snapshot channel-recorded create deliver process state announce:sum begin end", Fields: "ckpt",
 	Algorithms: []protocol.Algorithm{
 		{Name: "chandy-lamport", Source: "Chandy-Lamport snapshot: a process saves its state at the first marker, " +
-			"then records each other channel until its marker arrives (K. M. Chandy and L. Lamport, " +
-			"ACM TOCS 3(1), 1985)", FIFO: true,
+			"then records each other channel until its marker arrives. See K. M. Chandy and L. Lamport, " +
+			"ACM TOCS 3(1), 1985", FIFO: true,
 			Nodes: setup{by: plain}.nodes, Formulas: markerPerChannel, Written: onePerChannel},
 		{Name: "blocking", Source: "Blocking Chandy-Lamport: a process halts from its first marker to its last",
 			FIFO:  true,
@@ -40,8 +40,9 @@ var Family = protocol.Family{
 			FIFO:  true,
 			Nodes: setup{by: plain, snapshots: 3, starts: atOnce}.nodes, Formulas: markerPerChannel, Explored: twoSnapshots,
 			Written: onePerChannel},
-		{Name: "lai-yang", Source: "Lai-Yang snapshot: colours messages, so it needs no FIFO channels (T. H. " +
-			"Lai and T. H. Yang, Information Processing Letters 25(3), 1987, with message counts instead of histories)",
+		{Name: "lai-yang", Source: "Lai-Yang snapshot: colours messages, so it needs no FIFO channels. See T. H. " +
+			"Lai and T. H. Yang, Information Processing Letters 25(3), 1987. This version uses message counts " +
+			"instead of histories",
 			Nodes: setup{by: newLaiYang, anyOrder: true}.nodes, Formulas: markerPerChannel, Written: onePerChannel},
 		{Name: "save-when-you-like", Source: "Uncoordinated checkpointing: each process saves its state at its own " +
 			"time, and no channel is recorded", Twin: true, FIFO: true,
@@ -72,7 +73,7 @@ var Family = protocol.Family{
 		{Name: "snapshots", Label: "snapshots", Default: "0", Meaning: "how many snapshots are taken; " +
 			"0 means one, or three for the algorithms incremental and concurrent"},
 		{Name: "every", Label: "time between snapshots", Default: "8ms",
-			Meaning: "the time of the first snapshot, and between two snapshots"},
+			Meaning: "the time before the first snapshot, and also the time between two snapshots"},
 		{Name: "starters", Label: "starters", Default: "1", Meaning: "how many branches start each snapshot"},
 		{Name: "fifo", Label: "FIFO", Default: "true",
 			Meaning: "whether channels are FIFO, for the algorithms that need it"},

@@ -18,12 +18,12 @@ func (s *Solution) Steps() []string {
 	steps := sliceutil.Map(x.channels(x.spurious), func(c int) string {
 		sender := x.net.Edges[c].From
 		return fmt.Sprintf("The token on %s is spurious. A process sends tokens (snapshot markers) only when it "+
-			"saves its state. %s cannot have saved its state yet: it did not start the snapshot, and no token has "+
-			"reached it on %s. That token is removed.",
+			"saves its state. %s cannot have saved its state yet: it did not start the snapshot, "+
+			"and no token has reached it on %s. The spurious token is removed.",
 			x.channel(c), x.name(sender), textutil.Join(sliceutil.Map(x.into(sender), x.channel), "or"))
 	})
 	if steps == nil {
-		steps = []string{"No token is spurious: each comes from a node that has saved."}
+		steps = []string{"No token is spurious: each comes from a process that has saved its state."}
 	}
 	if speeds := x.speedsInWords(); speeds != "" {
 		steps = append(steps, speeds)

@@ -19,7 +19,7 @@ func ExampleExercise_Solve() {
 	s, _ := x.Solve()
 	fmt.Print(s)
 	// Output:
-	// The token on D→F is spurious. A process sends tokens (snapshot markers) only when it saves its state. D cannot have saved its state yet: it did not start the snapshot, and no token has reached it on C→D. That token is removed.
+	// The token on D→F is spurious. A process sends tokens (snapshot markers) only when it saves its state. D cannot have saved its state yet: it did not start the snapshot, and no token has reached it on C→D. The spurious token is removed.
 	// There are 21 outcomes, depending on the order of arrivals. In each, the saved values and the values in transit add up to the same total, 87.
 	// The table shows one outcome. It assumes that each process gets its first token by the shortest path. It also assumes that the messages on D→F and F→C arrive after the receiving process has saved its state.
 	//

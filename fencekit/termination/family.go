@@ -19,7 +19,7 @@ var Family = protocol.Family{
 	Reads:  "create process announce begin end state:parent",
 	Algorithms: []protocol.Algorithm{
 		{Name: "snapshot", Source: "Termination detection by snapshots: repeats snapshots until one shows all " +
-			"processes idle and all channels empty (after K. M. Chandy and L. Lamport, ACM TOCS 3(1), 1985)",
+			"processes idle and all channels empty. It is based on K. M. Chandy and L. Lamport, ACM TOCS 3(1), 1985",
 			FIFO:  true,
 			Nodes: workers(strongly, func(bool) detector { return &bySnapshot{} })},
 		{Name: "tanenbaum", Source: "Tanenbaum's marker algorithm: a process waits for an answer to every marker " +
@@ -30,13 +30,13 @@ var Family = protocol.Family{
 			"each receiver says whether a marker was its first, so no sender waits forever", FIFO: true,
 			Nodes: workers(fromRoot, func(bool) detector { return &tanenbaum{mended: true} })},
 		{Name: "dijkstra-scholten", Source: "Dijkstra-Scholten: active processes form a tree, and each leaves it " +
-			"once it is idle and the jobs that it sent are acknowledged (E. W. Dijkstra and C. S. Scholten, " +
-			"Information Processing Letters 11(1), 1980)",
+			"once it is idle and the jobs that it sent are acknowledged. See E. W. Dijkstra and C. S. Scholten, " +
+			"Information Processing Letters 11(1), 1980",
 			Nodes:    workers(fromRoot, func(isRoot bool) detector { return &dijkstraScholten{engaged: isRoot} }),
 			Formulas: map[string]protocol.Formula{"control_messages": onePerJob},
 			Written:  map[string]string{"control_messages": "1 per job"}},
 		{Name: "safra", Source: "Safra's algorithm: a coloured token goes around a ring and counts the jobs in " +
-			"transit (E. W. Dijkstra, Shmuel Safra's version of termination detection, EWD 998, 1987)",
+			"transit. See E. W. Dijkstra, Shmuel Safra's version of termination detection, EWD 998, 1987",
 			Nodes: workers(fromRoot, func(bool) detector { return &safra{} })},
 		{Name: "tanenbaum-late-look", Source: "Tanenbaum's fixed algorithm with a late idle check: " +
 			"a process need only be idle when it answers, even if it was busy at the marker", Twin: true, FIFO: true,

@@ -58,9 +58,10 @@ var Family = protocol.Family{
 		protocol.Knob{Name: "retries", Label: "retries", Default: "30", Explored: "0",
 			Meaning: "how many times a client retries a transaction before it gives up"},
 		protocol.Knob{Name: "backoff", Label: "backoff", Default: "100ms",
-			Meaning: "the kth retry follows a random pause of up to k times this"},
+			Meaning: "the longest random pause before the first retry. Retry number k waits up to k times as long"},
 		protocol.Knob{Name: "patience", Label: "lock timeout", Default: "200ms",
-			Meaning: "the timeout for a lock wait where no site can see all deadlocks, and for resending a request"},
+			Meaning: "the timeout for resending a request. It also limits the wait for a lock if no site can see " +
+				"all deadlocks"},
 	),
 
 	Question: costQuestion,
@@ -84,8 +85,8 @@ var dirtyThree = exploring("r(y) w(x); w(x) abort; r(x) w(y)")
 
 // Only partitioned-2pl survives faults: the sources of the others are about concurrency control, and leave recovery to another layer.
 var algorithms = []protocol.Algorithm{
-	{Name: "2pl", Source: "Two-phase locking: a transaction takes no new lock once it has released one (K. P. " +
-		"Eswaran, J. N. Gray, R. A. Lorie and I. L. Traiger, CACM 19(11), 1976)",
+	{Name: "2pl", Source: "Two-phase locking: a transaction takes no new lock once it has released one. See K. P. " +
+		"Eswaran, J. N. Gray, R. A. Lorie and I. L. Traiger, CACM 19(11), 1976",
 		Breaks: []string{Cascadeless}, Explored: exploring("r(x) w(y) abort; r(y) w(x)"), Nodes: locking(shrinking),
 		Formulas: oneSiteMessages,
 		Written:  oneSiteText},
@@ -93,23 +94,25 @@ var algorithms = []protocol.Algorithm{
 		"commits or aborts",
 		Explored: threeClients, Nodes: locking(nil), Formulas: oneSiteMessages, Written: oneSiteText},
 	{Name: "centralised-2pl", Source: "Centralised strict two-phase locking: one lock manager grants the locks for " +
-		"all replicas (P. A. Bernstein and N. Goodman, ACM CSUR 13(2), 1981)",
+		"all replicas. See P. A. Bernstein and N. Goodman, ACM CSUR 13(2), 1981",
 		Nodes: replicas(centralised, "locks"), Formulas: centralisedMessages, Written: centralisedText},
-	{Name: "primary-copy-2pl", Source: "Primary-copy strict two-phase locking: " +
-		"locks each item at its primary copy (M. Stonebraker, IEEE TSE 5(3), 1979)",
+	{Name: "primary-copy-2pl", Source: "Primary-copy strict two-phase locking: locks each item at its primary copy. " +
+		"See M. Stonebraker, IEEE TSE 5(3), 1979",
 		Nodes: replicas(primaryCopy, ""), Formulas: primaryCopyMessages, Written: primaryCopyText},
 	{Name: "distributed-2pl",
 		Source: "Distributed strict two-phase locking: locks one copy to read, and all copies to write",
 		Nodes:  replicas(distributed, ""), Formulas: distributedMessages, Written: distributedText},
 	{Name: "timestamp", Source: "Timestamp ordering with tentative versions: aborts a transaction whose operation " +
-		"comes too late, and keeps writes tentative until commit (after P. A. Bernstein and N. Goodman, VLDB 1980)",
+		"comes too late, and keeps writes tentative until commit. It is based on P. A. Bernstein and N. " +
+		"Goodman, VLDB 1980",
 		Explored: threeClients, Nodes: ordering(flawless), Formulas: oneSiteMessages, Written: oneSiteText},
 	{Name: "optimistic", Source: "Optimistic concurrency control: takes no locks, and checks for conflicts at " +
-		"commit (after H. T. Kung and J. T. Robinson, ACM TODS 6(2), 1981, but it validates writes as well as reads)",
+		"commit. It is based on H. T. Kung and J. T. Robinson, ACM TODS 6(2), 1981. Unlike the paper, " +
+		"it validates writes as well as reads",
 		Formulas: oneSiteMessages, Nodes: oneSite(func(items int) scheduler { return &optimistic{data: make([]version, items)} }),
 		Written: oneSiteText},
-	{Name: "snapshot-isolation", Source: "Snapshot isolation: transactions read from a snapshot, and the first to " +
-		"commit wins a write conflict (H. Berenson and others, SIGMOD 1995)",
+	{Name: "snapshot-isolation", Source: "Snapshot isolation: transactions read from a snapshot, " +
+		"and the first to commit wins a write conflict. See H. Berenson and others, SIGMOD 1995",
 		Breaks: notSerialisable, Formulas: oneSiteMessages,
 		Written: oneSiteText,
 		Nodes:   oneSite(func(items int) scheduler { return &snapshots{versions: make([][]version, items)} })},
@@ -117,19 +120,19 @@ var algorithms = []protocol.Algorithm{
 		"a transaction aborts if it writes an item that it has read, and blocks if it reads its own write",
 		Breaks: []string{Finishes}, Explored: exploring("w(x) r(x); r(y) w(y)"), Nodes: ordering(literal)},
 	{Name: "replicated-timestamp", Source: "Replicated timestamp ordering: checks Lamport timestamps at one copy to " +
-		"read, and at all copies to write (Bernstein and Goodman, 1981)",
+		"read, and at all copies to write. See Bernstein and Goodman, 1981",
 		Nodes: stampedReplicas(false), Formulas: stampedMessages, Written: stampedText},
 	{Name: "partitioned-2pl", Source: "Partitioned strict two-phase locking: keeps each item at one site, " +
-		"and uses two-phase commit with resending (J. Gray, 1978)", Repeats: true,
+		"and uses two-phase commit with resending. See J. Gray, 1978", Repeats: true,
 		Nodes: partitions(false), Formulas: partitionedMessages, Written: partitionedText,
 		Survives: protocol.Survival{Faults: protocol.AllFaults, StayDown: func(int) int { return 0 },
 			Variants: []map[string]string{nil, {"patience": "8ms", "processors": "1", "access": "2ms"}, {"sites": "1"}}}},
 	{Name: "timestamp-basic", Source: "Basic timestamp ordering: writes in place, and aborts a transaction whose " +
-		"operation comes too late (P. A. Bernstein and N. Goodman, ACM CSUR 13(2), 1981)",
+		"operation comes too late. See P. A. Bernstein and N. Goodman, ACM CSUR 13(2), 1981",
 		Breaks: []string{Cascadeless}, Explored: dirtyThree, Nodes: basicOrdering(false),
 		Formulas: oneSiteMessages, Written: oneSiteText},
 	{Name: "timestamp-thomas", Source: "Timestamp ordering with the Thomas write rule: " +
-		"ignores an obsolete write instead of aborting (R. H. Thomas, ACM TODS 4(2), 1979)",
+		"ignores an obsolete write instead of aborting. See R. H. Thomas, ACM TODS 4(2), 1979",
 		Breaks: []string{Cascadeless}, Explored: dirtyThree, Nodes: basicOrdering(true),
 		Formulas: oneSiteMessages, Written: oneSiteText},
 

@@ -53,7 +53,7 @@ func abortsPerCommit(why reply) func(*trace.Log) float64 {
 }
 
 func finishes(l *trace.Log) audit.Verdict {
-	const noneWaits = "%d transactions, and no client is left waiting"
+	const noneWaits = "no client is left waiting after %d transactions"
 	// Without a crash, every end of a built-in client matches one begin, so equal counts mean that none is waiting.
 	if simlog.Links(l) != nil && simlog.CountSteps(l, trace.KindCrash) == 0 {
 		if begun := simlog.CountSteps(l, trace.KindBegin); begun > 0 && begun == simlog.CountSteps(l, trace.KindEnd) {

@@ -48,7 +48,7 @@ var leaseKnobs = sliceutil.Map(fencekit.Parameters(), func(p fencekit.Parameter)
 })
 
 var locksKnobs = sliceutil.Map(locks.Family.AllKnobs(), func(k protocol.Knob) knob {
-	list, _, _ := strings.Cut(k.Meaning, ":")
+	_, list, _ := strings.Cut(k.Meaning, ". The value is ")
 	return knob{name: k.Name, standard: k.Default, isDist: strings.HasSuffix(k.Meaning, "(a distribution)"),
 		choices: append(choicesIn(list), textValues[k.Name]...), each: k.Each}
 })

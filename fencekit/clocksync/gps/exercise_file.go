@@ -139,8 +139,9 @@ func (in *exerciseReader) findColumns() error {
 	}
 	complete := slices.Contains([]string{"range", "travel time", "sent received"}, strings.Join(measured, " "))
 	if !in.has("x") || !in.has("y") || !complete {
-		return fmt.Errorf(`the header is %q; it must have x, y (z is optional) and one measurement: "range", `+
-			`"travel time", or both "sent" and "received"`, textfile.Clip(strings.Join(in.Names, ", ")))
+		return fmt.Errorf(`the header is %q, but it must have x, y and one measurement (z is optional). `+
+			`The measurement is "range", "travel time", or both "sent" and "received"`,
+			textfile.Clip(strings.Join(in.Names, ", ")))
 	}
 	return nil
 }

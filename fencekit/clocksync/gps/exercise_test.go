@@ -133,7 +133,7 @@ var badExercises = map[string]string{
 	"x,y,range\n0,0,1\n0,,1":                      `line 3: y: "" must be a plain number`,
 	"x,y,range\n0,0,1\n0,1,NaN":                   `"NaN" must be a plain number`,
 	"x,y,sent,received\n0,0,5,12:00:01":           "mix times of day with numbers",
-	"x,y,range\n0,0,5\n6,0,5":                     "found 2; x, y and the clock need 3",
+	"x,y,range\n0,0,5\n6,0,5":                     "found 2, but solving for x, y and the clock needs 3",
 	"x,y,range\n1,1,5\n1,1,5\n1,1,5":              "at the same place",
 	"x,y,range\n0,0,1\n1,0,2\n2,0,3":              "do not determine a position",
 	"x,y,range\n0,0,1\n1,0,9\n0,1,1":              "no position fits",

@@ -43,8 +43,8 @@ func Mirror() (frame.Frame, error) {
 		km("up", "above the receiver", func(c candidate) float64 { return c.at.Z }),
 		km("misfit", "the largest error of the ranges used", func(c candidate) float64 { return c.misfit(c.signals[:c.used()]) }),
 		km("next_misfit", "the error of one more satellite's range", func(c candidate) float64 { return c.misfit(c.signals[c.used():]) }))
-	return f.WithCaption("With a perfect clock, two ranges in a plane or three in space fit two places; " +
-		"one more range rules out the mirror image"), err
+	return f.WithCaption("With a perfect clock, two ranges in a plane or three in space fit two positions. " +
+		"One more range rules out the wrong position"), err
 }
 
 func (c candidate) used() int { return len(c.signals) - 1 }

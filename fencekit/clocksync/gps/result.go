@@ -95,7 +95,8 @@ func (a attempt) status() string {
 }
 
 func verdict(all []attempt, region ellipse) string {
-	text := fmt.Sprintf("%d of %d fixes lie inside the predicted 95 %% ellipse.", sliceutil.Count(all, region.holds), len(all))
+	text := fmt.Sprintf("%d of %d position fixes lie inside the predicted 95 %% error ellipse.",
+		sliceutil.Count(all, region.holds), len(all))
 	if n := sliceutil.Count(all, func(a attempt) bool { return a.Excluded != 0 }); n > 0 {
 		text += fmt.Sprintf(" The receiver repairs %d by excluding a satellite.", n)
 	}
@@ -106,18 +107,19 @@ func verdict(all []attempt, region ellipse) string {
 }
 
 func (e Experiment) describe() string {
-	text := fmt.Sprintf("The simulation uses %d satellites, \"%s\" geometry, range noise %g m, clock offset %v",
+	text := fmt.Sprintf("The simulation uses %d satellites in the \"%s\" geometry. "+
+		"Each measured range has %g m of noise. The receiver's clock is off by %v",
 		e.Satellites, e.Geometry, e.Noise, e.Offset)
 	if e.TrustClock {
-		text += " but assumed to be 0"
+		text += ", but is assumed to be right"
 	}
 	if e.Delay != 0 {
-		text += fmt.Sprintf(", internal delay %v", e.Delay)
+		text += fmt.Sprintf(". The delay inside the receiver is %v", e.Delay)
 	}
 	if e.Lie != 0 {
-		text += fmt.Sprintf(", satellite 1 is wrong by %g m", e.Lie)
+		text += fmt.Sprintf(". The range to satellite 1 is wrong by %g m", e.Lie)
 	}
-	return fmt.Sprintf("%s, seed %d.", text, e.Seed)
+	return fmt.Sprintf("%s. The seed is %d.", text, e.Seed)
 }
 
 func numbered(name string, n int) frame.Column {

@@ -123,7 +123,7 @@ func SolveChecked(signals []Signal, tolerance float64) (Fix, error) {
 func usable(signals []Signal, least int, unknowns string) error {
 	switch n := len(signals); {
 	case n < least:
-		return fmt.Errorf("%w: found %d; %s need %d", ErrTooFew, n, unknowns, least)
+		return fmt.Errorf("%w: found %d, but solving for %s needs %d", ErrTooFew, n, unknowns, least)
 	case n > mostSatellites:
 		return pkg.Errorf("%d satellites: must be %d at most", n, mostSatellites)
 	}

@@ -37,10 +37,11 @@ const transactions = 100
 
 // Costs counts the bytes and flushes of 100 transactions that each write some of so many items, against the share that aborts.
 func Costs(items, writes int) (frame.Frame, error) {
-	if writes < 1 || writes > 100 || items < writes || items > 1000 {
-		return frame.Frame{}, pkg.Errorf("%d writes, %d items: must have 1 to 100 writes, at most 1000 items, "+
-			"and no more writes than items",
-			writes, items)
+	if writes < 1 || writes > 100 {
+		return frame.Frame{}, pkg.Errorf("writes = %d: must be from 1 to 100", writes)
+	}
+	if items < writes || items > 1000 {
+		return frame.Frame{}, pkg.Errorf("items = %d: must be from %d (the number of writes) to 1000", items, writes)
 	}
 	names := sliceutil.Map(sliceutil.UpTo(items), func(i int) string { return fmt.Sprint("x", i) })
 	var rows []cost
@@ -60,7 +61,8 @@ func Costs(items, writes int) (frame.Frame, error) {
 		mean("aborts_pct", func(c cost) int { return 100 * c.aborts }), mean("bytes", func(c cost) int { return c.work + c.commit + c.abort }),
 		mean("commit_bytes", func(c cost) int { return c.commit }), mean("abort_bytes", func(c cost) int { return c.abort }),
 		mean("flushes", func(c cost) int { return c.flushes }))
-	return f.WithCaption(fmt.Sprintf("What a transaction writes to the disk on average, if it changes %d of %d items", writes, items)), err
+	return f.WithCaption(fmt.Sprintf("The table shows the mean disk writes of a transaction that changes %d "+
+		"of %d items", writes, items)), err
 }
 
 // count runs the transactions, with the aborts spread evenly among them.

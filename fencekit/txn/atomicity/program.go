@@ -146,8 +146,8 @@ func (s *statement) parse() (err error) {
 	}
 	m := controlPattern.FindStringSubmatch(singleSpaced(parentheses.Replace(s.text)))
 	if m == nil || verbs[strings.ToLower(m[1])] == assign {
-		return errors.New("must be an assignment such as x = x + 1, begin [NAME] [at HOST], commit, abort or " +
-			"crash [HOST]")
+		return errors.New("must be an assignment such as x = x + 1. The other statements are \"begin [NAME] [at " +
+			"HOST]\", \"commit\", \"abort\" and \"crash [HOST]\"")
 	}
 	s.verb, s.name, s.host = verbs[strings.ToLower(m[1])], m[2], m[3]
 	switch {

@@ -20,7 +20,8 @@ const (
 func Crashes(m Method, commits bool) (frame.Frame, error) {
 	p := frame.Must(ReadProgram(strings.NewReader(textbookProgram), "the textbook's program"))
 	f, err := p.Crashes(m, commits)
-	return f.WithCaption(fmt.Sprintf("%s: %s, crashed at each step in turn", m, textbookProgram)), err
+	return f.WithCaption(fmt.Sprintf("The method is %s. The program %q is crashed at each step in turn.",
+		m, textbookProgram)), err
 }
 
 // Nested runs two transactions on real files, each with a child. The first aborts after its child has committed, and
@@ -32,8 +33,8 @@ func Nested(m Method) (frame.Frame, error) {
 		return frame.Frame{}, err
 	}
 	f, err = f.Select("transaction", "step", "items", "after_a_crash")
-	const point = "aborting a parent undoes its committed children; only the outermost commit is durable"
-	return f.WithCaption(fmt.Sprintf("%s: %s", m, point)), err
+	const point = "Aborting a parent transaction undoes its committed children. Only the outermost commit is durable."
+	return f.WithCaption(fmt.Sprintf("The method is %s. %s", m, point)), err
 }
 
 // executed is a step of a run in which the disk does not fail.
@@ -113,7 +114,7 @@ func (p *Program) Steps(m Method) (frame.Frame, error) {
 		columns = slices.Insert(columns, 1, frame.ColumnOf("host", rows, func(e executed) string { return e.host }))
 	}
 	f, err := frame.New(columns...)
-	return f.WithCaption(fmt.Sprintf("%s: %s. The items start as %s and end as %s.", m,
+	return f.WithCaption(fmt.Sprintf("With the method %s, %s. The items start as %s and end as %s.", m,
 		strings.Join(planned.outcomes, "; "), rows[0].before, rows[len(rows)-1].after)), err
 }
 
@@ -173,7 +174,8 @@ func (p *Program) Crashes(m Method, commits bool) (frame.Frame, error) {
 		frame.ColumnOf("recovered", rows, func(r crashRow) string { return strings.Join(r.states, " or ") }),
 		frame.ColumnOf("torn_record", rows, func(r crashRow) bool { return r.torn }),
 		frame.ColumnOf("atomic", rows, crashRow.atomic))
-	return f.WithCaption(fmt.Sprintf("%s: recovery is all or nothing after %d of %s. In a complete run, %s.", m,
+	return f.WithCaption(fmt.Sprintf("With the method %s, recovery is all or nothing after %d of %s. "+
+		"In a complete run, %s.", m,
 		sliceutil.Count(rows, crashRow.atomic), textutil.Count(len(rows), "crash point"),
 		strings.Join(planned.outcomes, "; "))), err
 }

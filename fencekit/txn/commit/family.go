@@ -31,8 +31,8 @@ var Family = protocol.Family{
 		{Name: "refusing", Label: "sites that vote no", Default: "0",
 			Meaning: "how many sites vote no, counted from the last site"},
 		{Name: "timeout", Label: "timeout", Default: "40ms",
-			Meaning: "how long the coordinator C waits for votes or acknowledgements, " +
-				"and an impatient site for the decision"},
+			Meaning: "how long the coordinator C waits for votes or acknowledgements. " +
+				"An impatient site waits equally long for the decision"},
 		{Name: "impatient", Label: "impatient sites", Default: "100",
 			Meaning: "how many sites, counted from the first, act when their timeout " +
 				"expires; ignored by two-phase and two-phase-resend"},
@@ -63,12 +63,12 @@ const (
 )
 
 var algorithms = []protocol.Algorithm{
-	{Name: "two-phase", Source: "Two-phase commit: a coordinator collects votes, then sends its decision once (J. " +
-		"Gray, Notes on Data Base Operating Systems, 1978, but without acknowledgements and resending)",
+	{Name: "two-phase", Source: "Two-phase commit: a coordinator collects votes, then sends its decision once. " +
+		"See J. Gray, Notes on Data Base Operating Systems, 1978. This version omits acknowledgements and resending",
 		Nodes: twoPhase(nil), Formulas: rounds(3), Survives: blocking(protocol.Crash | protocol.Restart | protocol.Duplicates),
 		Written: formulaTexts("3n")},
 	{Name: "two-phase-resend", Source: "Two-phase commit with acknowledgements: " +
-		"resends the decision until every site has acknowledged it (J. Gray, 1978)", Repeats: true,
+		"resends the decision until every site has acknowledged it. See J. Gray, 1978", Repeats: true,
 		Nodes: resending, Formulas: rounds(4), Survives: blocking(protocol.AllFaults), Written: formulaTexts("4n")},
 	{Name: "cooperative", Source: "Two-phase commit with cooperative termination: " +
 		"a site in doubt asks the others until one knows the decision", FIFO: true, Repeats: true,

@@ -44,7 +44,7 @@ func LeaseMeasures(counters []audit.Counter) (measures []Measure) {
 }
 
 // String returns the measure as a line of the full form.
-func (m Measure) String() string { return m.name + " = " + views.Short(m.value) + ": " + m.label }
+func (m Measure) String() string { return m.name + " = " + views.Short(m.value) + " (" + m.label + ")" }
 
 func measureListing(measures []Measure) *document.Listing {
 	l := &document.Listing{Columns: []document.Column{{}, {Left: true}}}

@@ -29,17 +29,19 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 	var zeros []protocol.Measure
 	if v.some("violated_pct") {
 		figures = append(figures, figureOf("violated", (*View).violated))
-		meanings = append(meanings, "violated: runs that violate a guaranteed rule, out of the runs with a verdict")
+		meanings = append(meanings,
+			"The column \"violated\" counts the runs that violate a guaranteed rule, out of the runs with a verdict")
 	}
 	if v.some("unfinished_runs") {
 		figures = append(figures, plainly("unfinished_runs").as("unfinished"))
-		meanings = append(meanings, "unfinished: runs that did not end, and are left out of the means")
+		meanings = append(meanings,
+			"The column \"unfinished\" counts the runs that did not end. The means leave those runs out")
 	}
 	figures = append(figures, v.leaderCounts()...)
 	hangs := v.some("hung_runs")
 	if hangs {
 		meanings = append(meanings,
-			"\"Hung\" counts runs in which a process waits forever; the other columns leave them out")
+			"The column \"hung\" counts runs in which a process waits forever. The other columns leave those runs out")
 	}
 	troubles := len(figures)
 	measures := MeasuresIn(f, rows)
@@ -65,7 +67,7 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 		}
 		// A footnote that only repeats its heading, with or without the unit, is omitted.
 		if meaning := MeasureLabel(f.Name, m); !strings.HasPrefix(label, meaning) {
-			meanings = append(meanings, strconv.Quote(textutil.Capitalize(label))+": "+meaning)
+			meanings = append(meanings, fmt.Sprintf("The column %q shows %s", label, meaning))
 		}
 	}
 	if leading != nil {
@@ -115,22 +117,21 @@ func (v *View) milliseconds(column string, row int) string {
 
 // costNotes returns the notes below a table of costs. leads is true if it measures a long-running leader.
 func costNotes(f *protocol.Family, zeros []protocol.Measure, leads bool) []string {
-	notes := []string{"In brackets: 95 % confidence intervals, left out if all runs agree. \"<\" marks an upper limit."}
+	omitted := "An interval is left out if all runs agree."
+	if leads {
+		omitted = "An interval is left out if all runs agree, or if only one run has a value."
+	}
+	notes := []string{"Brackets show 95 % confidence intervals. " + omitted + ` The sign "<" marks an upper limit.`}
 	if zeros != nil {
-		notes = append(notes, zeroColumnsNote(f, zeros))
+		notes = append(notes, "These measures are not shown, because they are 0 in every run:")
+	}
+	for _, m := range zeros {
+		notes = append(notes, "- "+MeasureLabel(f.Name, m))
 	}
 	if leads {
-		notes[0] = "In brackets: 95 % confidence intervals, left out if all runs agree or only one has a value. " +
-			"\"<\" marks an upper limit."
 		notes = append(notes, "For more columns, use --wide, CSV or JSON.")
 	}
 	return notes
-}
-
-// zeroColumnsNote lists the measures that the table omits. It describes them, since the legend does not.
-func zeroColumnsNote(f *protocol.Family, zeros []protocol.Measure) string {
-	meanings := sliceutil.Map(zeros, func(m protocol.Measure) string { return MeasureLabel(f.Name, m) })
-	return "These measures are not shown, because they are 0 in every run: " + strings.Join(meanings, "; ") + "."
 }
 
 // MeasuresIn returns the measures that have a column. Those that need a knob come first, as in the table.

@@ -21,6 +21,8 @@ import (
 	"fence/internal/present/document"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // exploredStates bounds an exploration that names no limit: some 100 MB.
@@ -197,21 +199,21 @@ func (r *runner) exploredSheet(x *runinput.Exploration) *document.Table {
 
 // covered says how much an exploration went through.
 func covered(x *runinput.Exploration) string {
-	text := fmt.Sprintf("the search covered %s and %s. The longest execution has %s",
+	text := fmt.Sprintf("The search covered %s and %s. The longest execution has %s",
 		frame.Counted(x.Executions, "distinct execution"),
 		frame.Counted(x.States, "state"), frame.Counted(x.Deepest, "move"))
 	switch n := x.Interleavings; {
 	case x.Stopped != "":
-		text += "; " + x.Stopped
+		text += ". " + textutil.Capitalize(x.Stopped)
 	case n > 0 && n < 1<<53:
-		text += ". The search is complete. The search is as thorough as trying " +
+		text += ". The search is complete, and as thorough as trying " +
 			frame.Counted(int64(n), "interleaving")
 	case n == 0:
 		text += ". The search is complete"
 	default:
 		text += fmt.Sprintf(". The search is complete, so its verdicts apply to every interleaving (about %.3g)", n)
 	}
-	return text
+	return text + "."
 }
 
 // counterexamples are the counterexamples in text. One that violates several expectations is shown once.
@@ -222,7 +224,8 @@ func (r *runner) counterexamples(x *runinput.Exploration) string {
 			continue
 		}
 		scripts = append(scripts, c.Script.String())
-		all = append(all, "the moves below violate: "+strings.Join(violatedBy(x, c), ", ")+"\n"+r.drawn(c))
+		violated := textutil.Join(sliceutil.Map(violatedBy(x, c), strconv.Quote), "and")
+		all = append(all, "These moves violate "+violated+":\n"+r.drawn(c))
 	}
 	return strings.Join(all, "\n")
 }
@@ -233,7 +236,7 @@ func (r *runner) drawn(c *runinput.Counterexample) string {
 	for i, m := range c.Moves {
 		fmt.Fprintf(&b, "%4d  %s\n", i+1, m)
 	}
-	return b.String() + "\nto replay these moves 1 ms apart, save this script and pass it to --script:\n" +
+	return b.String() + "\nTo replay these moves 1 ms apart, save this script and pass it to --script:\n" +
 		c.Script.String() + "\n" +
 		render.TextLanes(r.o, c.Run.Log, r.width)
 }

@@ -105,7 +105,7 @@ func TestExploresScriptRuns(t *testing.T) {
 		t.Fatalf("got %d and %s", r.Code, r.Errors)
 	}
 	if r := Fence(Words("run rumour.yaml --script s.txt")...); r.Code != cli.ExitFound || !strings.Contains(r.Out,
-		"expected (line 7): a || b1: Violated: the events are ordered by the path a ->") {
+		"line 7 expects a || b1: Violated, because the events are ordered by the path a ->") {
 		t.Errorf("got %d\n%s%s", r.Code, r.Out, r.Errors)
 	}
 	if r := Fence(Words("run rumour.yaml --explore --script s.txt")...); r.Code != cli.ExitBadInput ||

@@ -21,8 +21,8 @@ func TestWhatIsFoundIsSaid(t *testing.T) {
 	WriteFile(t, "hand.txt", WrongStampLog)
 	MustRun(t, Words("lanes --seed 7 -o lease.log")...)
 	const (
-		runs     = "fence: expected (line 6): b -> end: Violated: b and end are concurrent"
-		explores = "fence: expected (line 7): a || b1: Violated: after "
+		runs     = "fence: line 6 expects b -> end: Violated, because b and end are concurrent"
+		explores = "fence: line 7 expects a || b1: Violated, because after "
 		stamp    = "fence: logged timestamp: line 3 (P2): vc is stated as [1,1]"
 		finding  = "fence: At 96.337 s, C1's write (token 18) was applied without a lease and destroyed"
 	)
@@ -60,7 +60,8 @@ func TestOutcomesStandBesideData(t *testing.T) {
 	if err := json.Unmarshal([]byte(Files(t)["x.csv"+views.Beside]), &beside); err != nil {
 		t.Fatal(err)
 	}
-	want := views.Outcome{Line: 6, Expected: "b -> end", Outcome: "Violated", Why: "b and end are concurrent: neither could have influenced the other"}
+	want := views.Outcome{Line: 6, Expected: "b -> end", Outcome: "Violated",
+		Why: "b and end are concurrent, so neither could have influenced the other"}
 	if len(beside.Expected) != 1 || beside.Expected[0] != want {
 		t.Errorf("got %+v, want %+v", beside.Expected, want)
 	}
@@ -88,7 +89,7 @@ func TestEveryFormatHasTheSameWording(t *testing.T) {
 	for _, c := range []struct{ args, want string }{
 		{"advise", "survives an outage of 8 s"},
 		{"history strict-2pl", "equivalent to the serial order"},
-		{"run partition --explore", "moves: the events are ordered by"},
+		{"run partition --explore", "moves, the events are ordered by"},
 	} {
 		for _, format := range []string{"table", "json", "csv"} {
 			if out := Fence(Words(c.args + " -f " + format)...).Out; !strings.Contains(out, c.want) {

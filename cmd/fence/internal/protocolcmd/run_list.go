@@ -2,6 +2,7 @@ package protocolcmd
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 
 	"fence/cmd/fence/internal/cli"
@@ -15,6 +16,7 @@ import (
 	"fence/internal/label"
 	"fence/internal/present/document"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // listFamily writes a family's algorithms, and the knobs that --set changes.
@@ -83,12 +85,13 @@ func familyText(o *cli.Output, f *protocol.Family) error {
 	for _, a := range f.Algorithms {
 		about := sourceOf(a) + tiesOf(f, a)
 		if len(a.Breaks) > 0 {
-			about += ". Violates: " + strings.Join(sliceutil.Map(a.Breaks, label.Rule), ", ")
+			rules := sliceutil.Map(a.Breaks, func(rule string) string { return strconv.Quote(label.Rule(rule)) })
+			about += ". It can violate " + textutil.Join(rules, "and")
 		}
-		if faults := survived(a); faults != "" {
-			about += ". Survives: " + faults
+		if a.Survives.Faults != 0 {
+			about += ". It tolerates " + a.Survives.Faults.String()
 		}
-		algorithms = append(algorithms, []string{f.Name + "/" + a.Name, about})
+		algorithms = append(algorithms, []string{f.Name + "/" + a.Name, about + "."})
 	}
 	for _, k := range f.AllKnobs() {
 		knobs = append(knobs, []string{knobFlag(k), k.Meaning})
@@ -112,7 +115,7 @@ func described(heading string, rows [][]string) document.Rows {
 // sourceOf describes an algorithm, beginning with its textbook name.
 func sourceOf(a protocol.Algorithm) string {
 	if a.Twin {
-		return a.Source + ". Broken on purpose"
+		return a.Source + ". It is broken on purpose"
 	}
 	return a.Source
 }
@@ -130,7 +133,7 @@ func tiesOf(f *protocol.Family, a protocol.Algorithm) string {
 	if ties == nil {
 		return ""
 	}
-	return ". Sets " + strings.Join(ties, ", ")
+	return ". It sets " + textutil.Join(ties, "and")
 }
 
 // survived names the faults that an algorithm survives, if there are any.

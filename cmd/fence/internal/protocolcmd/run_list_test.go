@@ -33,11 +33,11 @@ func TestListFamilyNamesEverythingOnce(t *testing.T) {
 		}
 	}
 	locks := strings.Join(strings.Fields(MustRun(t, "run", "--list", "locks")), " ")
-	if want := ". Sets renew=lease/3, deadline=lease. "; !strings.Contains(locks, want) {
+	if want := ". It sets renew=lease/3 and deadline=lease. "; !strings.Contains(locks, want) {
 		t.Errorf("got %s\nwant %q in it", locks, want)
 	}
 	out := strings.Join(strings.Fields(MustRun(t, "run", "--list", "mutex")), " ")
-	if want := "Violates: fair by happens-before. Survives: a crash"; !strings.Contains(out, want) {
+	if want := `It can violate "fair by happens-before". It tolerates a crash`; !strings.Contains(out, want) {
 		t.Errorf("got %s\nwant %q in it", out, want)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"gonum.org/v1/plot/vg"
@@ -138,12 +139,12 @@ func (r *runner) draw(h *causalview.Log, run *runinput.Run, events int) error {
 
 // runEnding says how a run ended, without the simulator's count of its own steps: a reader would take it for that of
 // the events listed.
-func runEnding(run *runinput.Run) audit.Verdict {
+func runEnding(run *runinput.Run) string {
 	v := run.Verdict
 	if r := run.Result; r != nil && v.Outcome == audit.OK && v.Property == r.Verdict.Property {
-		v.Sentence = "the run finished after " + ratetext.Span(r.End) + " of simulated time"
+		return "The run finished after " + ratetext.Span(r.End) + " of simulated time."
 	}
-	return v
+	return runinput.ExpectationText(scenario.Expected{Verdict: v})
 }
 
 // runVerdicts returns the verdicts of a run with its caption.
@@ -186,28 +187,32 @@ func eventTable(run *runinput.Run, h *causalview.Log) *document.Table {
 	s := h.Events()
 	if run.Algorithm != "" && h.Stamps != "none" {
 		which := map[string]string{"both": "Lamport and vector", "lamport": "Lamport"}[h.Stamps]
-		s.Notes = append(s.Notes, "the "+cmp.Or(which, h.Stamps)+
-			" timestamps are computed from the log; they are not the algorithm's own")
+		s.Notes = append(s.Notes, "The "+cmp.Or(which, h.Stamps)+
+			" timestamps are computed from the log, not by the algorithm.")
 	}
 	return s
 }
 
 // counted says what became of the messages of a type.
 func counted(c sim.Count) string {
-	text := fmt.Sprintf("messages of type %s: %d sent, %d received", c.Type, c.Sent, c.Received)
+	text := fmt.Sprintf("Processes sent %s of type %s and received %d.",
+		frame.Counted(c.Sent, "message"), c.Type, c.Received)
 	if c.Dropped > 0 {
-		text += fmt.Sprintf(", %d lost", c.Dropped)
+		text += fmt.Sprintf(" The run lost %d of these messages.", c.Dropped)
 	}
 	if c.Duplicated > 0 {
-		text += fmt.Sprintf(", %d duplicated by the network", c.Duplicated)
+		text += fmt.Sprintf(" The network duplicated %d of these messages.", c.Duplicated)
 	}
 	return text
 }
 
 // afterVerdicts returns the notes that follow the verdicts.
 func (r *runner) afterVerdicts(run *runinput.Run) []string {
-	notes := slices.Concat(run.Excuses, run.Summary, sliceutil.Map(run.Measures, screens.Measure.String),
-		[]string{runEnding(run).String()})
+	notes := slices.Concat(run.Excuses, run.Summary)
+	if len(run.Measures) > 0 {
+		notes = append(notes, "These values were measured in the run:")
+	}
+	notes = slices.Concat(notes, sliceutil.Map(run.Measures, screens.Measure.String), []string{runEnding(run)})
 	if r.twiceSentence != "" {
 		notes = append(notes, r.twiceSentence)
 	}
@@ -222,7 +227,9 @@ func (r *runner) sheet(h *causalview.Log, run *runinput.Run) *document.Table {
 	labels := label.MessagesOf(run.Log.Header.Family, run.Log.Header.Params)
 	for _, c := range run.Messages {
 		if shown := labels.Of(c.Type); shown != c.Type {
-			c.Type = fmt.Sprintf("%q (%s in the log)", shown, c.Type)
+			c.Type = fmt.Sprintf("%q (called %q in the log)", shown, c.Type)
+		} else {
+			c.Type = strconv.Quote(c.Type)
 		}
 		s.Notes = append(s.Notes, counted(c))
 	}

@@ -30,7 +30,8 @@ func TestRunShowsEventsStampsAndExpectations(t *testing.T) {
 func TestShippedScenariosRun(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, name := range scenario.Shipped() {
-		if out := MustRun(t, "run", name); !strings.Contains(out, ": OK: ") || strings.Contains(out, "Violated") {
+		if out := MustRun(t, "run", name); !strings.Contains(out, ": OK, because ") ||
+			strings.Contains(out, "Violated") {
 			t.Errorf("%s: got\n%s", name, out)
 		}
 		MustRun(t, "run", name, "-o", name+".log")
@@ -92,8 +93,9 @@ func TestRunsFlags(t *testing.T) {
 		{"run three-processes --stamps lamport", "25  P2     send   D   m2 to P3          4\n"},
 		{"run three-processes --seed 7", "seed 7;"},
 		{"run three-processes --twice", "run twice, on one processor and on eight: the simulator's log is the same, byte for byte, SHA-256\n"},
-		{"run lost-message", "every step happens: Unknown: 1 of 5 steps did not happen: Client waits at is-told for done, which was lost (drop)"},
-		{"run lost-message", "messages of type reply: 1 sent, 0 received, 1 lost"},
+		{"run lost-message", "every step happens: Unknown, because 1 of 5 steps did not happen. " +
+			"Client waits at step \"is-told\" for message \"done\",\nwhich was lost (drop)"},
+		{"run lost-message", `sent 1 message of type "reply" and received 0. The run lost 1 of`},
 		{"run threads", "Server/writer  local  written   write under the lock"},
 		{"run phone-call", "note   ringing    to Bob call=phone"},
 		{"run --list", "skewed-logs         A request is received three seconds before it was sent"},
@@ -122,7 +124,8 @@ func TestRunExitsWithOneWhenAnExpectationDoesNotHold(t *testing.T) {
 	WriteFile(t, "mine.yaml", LossyScenario)
 	r := Fence("run", "mine.yaml")
 	if r.Code != cli.ExitFound ||
-		!strings.Contains(r.Out, "expected (line 6): b -> end: Violated: b and end are concurrent") || r.Errors != "" {
+		!strings.Contains(r.Out, "line 6 expects b -> end: Violated, because b and end are concurrent") ||
+		r.Errors != "" {
 		t.Errorf("got %d\n%s%s", r.Code, r.Out, r.Errors)
 	}
 	if r := Fence("run", "mine.yaml", "-o", "x.svg"); r.Code != cli.ExitFound || Files(t)["x.svg"] == "" {
@@ -187,7 +190,7 @@ func TestScenarioCommandsBadInput(t *testing.T) {
 		{"run .", "is a directory"},
 		{"run empty.yaml", "empty.yaml: the file is empty; must have nodes and processes"},
 		{"run bad.yaml",
-			`fence: bad.yaml: line 4: locl: is not a key of a step (did you mean "local"?); must be one of ` +
+			`fence: bad.yaml: line 4: locl: this is not a key of a step (did you mean "local"?); must be one of ` +
 				`local, send`},
 		{"run bad.yaml",
 			`fence: bad.yaml: line 5: after: "soon" is not a duration; must be a number with its unit, such as ` +
@@ -197,7 +200,7 @@ func TestScenarioCommandsBadInput(t *testing.T) {
 		{"run checkout --delay m1=80ms",
 			`delay = "m1=80ms": the scenario has no message "m1"; must be one of reserve, confirmation`},
 		{"run checkout --delay reserve=-1s", `set reserve.delay = "-1s": delay: at character 1: -1s is below 0; must be`},
-		{"run checkout --set Checkout.skew=1s", `unknown setting "Checkout.skew"; must be MESSAGE.delay`},
+		{"run checkout --set Checkout.skew=1s", `unknown setting "Checkout.skew". You can set seed`},
 		{"run checkout --set offset", `set = "offset": must be NAME=VALUE, such as P2.offset=-3s`},
 		{"run checkout --seed x", `set seed = "x": seed: is "x"; must be a whole number`},
 		{"run checkout --until never", `set until = "never": until: "never" is not a duration`},
@@ -205,7 +208,7 @@ func TestScenarioCommandsBadInput(t *testing.T) {
 		{"run checkout --width 7", "width = 7: must be 0 or within [40, 10000] columns"},
 		{"run checkout --script script.txt", "script.txt: line 2: "},
 		{"run checkout --script nothing.txt",
-			`nothing.txt: is empty or does not begin with the line "# fence-script 1"`},
+			`nothing.txt: the file is empty or does not begin with the line "# fence-script 1"`},
 		{"run checkout --script=", `script = "": must be a file name`},
 		{"run checkout --source -f md", "--format cannot be given with --source"},
 		{"run checkout --by-order", "--by-order: applies only to pictures"},
@@ -223,7 +226,7 @@ func TestScenarioCommandsBadInput(t *testing.T) {
 		{"causality good.txt --of wy",
 			`of = "wy": there is no event of that name (did you mean "why"?); give an event's id`},
 		{"causality good.txt --of 9", `of = "9": there is no event on line 9 of good.txt; give an event's id`},
-		{"causality good.txt --of #9", `of = "#9": there is no such event; must be within [#0, #2]`},
+		{"causality good.txt --of #9", `of = "#9": there is no such event; the events are numbered #0 to #2`},
 		{"causality good.txt --why 3",
 			`why = "3": this is a note event, which is not part of the causal order; choose an event of a process`},
 		{"causality good.txt --from x", "--from and --to must be given together"},

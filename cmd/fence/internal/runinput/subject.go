@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/steps"
 	"fence/fencekit/trace"
+	"fence/internal/label"
 	"fence/internal/present/screens"
 )
 
@@ -78,10 +79,11 @@ func NotExploring(flag string) error {
 
 // ExpectationText returns the verdict on an expectation with its line in the scenario. A family's rule has no line.
 func ExpectationText(e scenario.Expected) string {
+	text := fmt.Sprintf("%s: %s, because %s", label.Rule(e.Verdict.Property), e.Verdict.Outcome, e.Verdict.Sentence)
 	if e.Line == 0 {
-		return e.Verdict.String()
+		return text
 	}
-	return "expected (line " + strconv.Itoa(e.Line) + "): " + e.Verdict.String()
+	return "line " + strconv.Itoa(e.Line) + " expects " + text
 }
 
 // fails reports whether an expectation is not known to hold.

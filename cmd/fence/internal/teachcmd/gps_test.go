@@ -11,7 +11,7 @@ func TestGPSAndOwnClocks(t *testing.T) {
 	t.Chdir(t.TempDir())
 	MustRun(t, "run", "skewed-logs", "-o", "skewed.log")
 	for line, want := range map[string]string{
-		"gps --satellites 4 --lie 300":                  "0 of 500 fixes lie inside",
+		"gps --satellites 4 --lie 300":                  "0 of 500 position fixes lie inside",
 		"gps --satellites 5 --lie 300":                  "rejects 500",
 		"gps --satellites 6 --lie 1000":                 "repairs 500",
 		"gps --satellites 3 --trust-clock --each -fcsv": ",false,accepted",
@@ -24,7 +24,7 @@ func TestGPSAndOwnClocks(t *testing.T) {
 		}
 	}
 	for line, want := range map[string]string{
-		"gps --satellites 3":                             "need 4",
+		"gps --satellites 3":                             "needs 4",
 		"gps --geometry coplanar":                        "one plane",
 		"gps --noise -1":                                 "noise = -1",
 		"run skewed-logs --own-clocks":                   "applies only to pictures",

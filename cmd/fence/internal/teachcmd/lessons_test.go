@@ -39,7 +39,7 @@ func TestNumbersSayWhatTheyCount(t *testing.T) {
 		"costs snapshot --algorithms blocking,states-only -n 4 --runs 5": {"Snapshot duration (ms)",
 			"Total halt per snapshot (ms)",
 			"states-only 4 5 of 5 6 - 32 0 19.4"},
-		"run election/bully": {"the run finished after "},
+		"run election/bully": {"The run finished after "},
 	})
 }
 

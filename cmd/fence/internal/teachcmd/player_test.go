@@ -27,7 +27,7 @@ func TestPlayerPlays(t *testing.T) {
 		{"--seed 707 --trials 1", `"707/C1.0"`},
 		{"checkout", "<h1 id=title>An order is created"},
 		{"mutex/token-ring -n 4",
-			"mutual exclusion: OK: processes entered the critical section 4 times"},
+			"mutual exclusion: OK, because processes entered the critical section 4 times"},
 		{"mutex/token-ring --seed 9 --set delay=5ms", "--seed 9"},
 		{"mine.log", "B receives m."},
 		{"run.log", "<h1 id=title>run.log"},

@@ -60,7 +60,7 @@ func promises(ctx context.Context) (frame.Frame, error) {
 		frame.ColumnOf("by", rows, func(t promiseTry) string { return t.by }),
 		frame.ColumnOf("applied", rows, func(t promiseTry) string { return strings.Join(t.order, ", ") }),
 		frame.ColumnOf("kept", rows, func(t promiseTry) bool { return t.kept }))
-	return f.WithCaption("Each of the three rules about order O-17 needs its own mechanism, not timestamps"), err
+	return f.WithCaption("A shop has three rules for a customer's order. Each rule needs its own mechanism"), err
 }
 
 // valuesOf returns a field of each event.

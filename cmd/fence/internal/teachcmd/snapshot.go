@@ -131,7 +131,7 @@ func writeExercise(o *cli.Output, x *snapshot.Exercise) error {
 	for _, step := range append(s.Steps(), x.Graph().Title) {
 		b.WriteString(display.Hang(min(document.Wide, o.Screen().Width), "", step) + "\n")
 	}
-	b.WriteString("Each row has a process, its saved state, and the messages that it recorded:\n")
+	b.WriteString("Each row shows a process, its saved state, and what it recorded on each channel:\n")
 	b.WriteString(s.Table(s.Outcomes[0]))
 	for i := 1; i < len(s.Outcomes) && o.Flags().All; i++ {
 		fmt.Fprintf(&b, "\nOutcome %d:\n%s", i+1, s.Table(s.Outcomes[i]))
