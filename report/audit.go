@@ -120,8 +120,8 @@ func (t telling) whole(cases []audit.Case) []document.Part {
 	for i, c := range cases {
 		parts = append(parts, document.Fold{Title: t.numbered(c), Open: i == 0, Parts: []document.Part{
 			document.List{Items: first(c.Account, t.rows)}, stepRows(c.Steps, t.rows, t.log.When),
-			document.Lines{"Counters for this case (each is defined at the end): " +
-				strings.Join(c.Counters, ", ") + "."}, t.prevention(c)}})
+			document.Lines{"This case affects the following counters, which the end of the report defines: " +
+				textutil.Join(c.Counters, "and") + "."}, t.prevention(c)}})
 	}
 	if more := len(t.Cases) - len(cases); more > 0 {
 		parts = append(parts, document.Notes{"And " + andMore(more, "case")})

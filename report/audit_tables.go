@@ -12,7 +12,6 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/present/document"
 	"fence/internal/sliceutil"
-	"fence/internal/textutil"
 )
 
 func stepRows(steps []audit.Step, most int, when func(time.Duration) string) document.Rows {
@@ -37,8 +36,10 @@ func (t telling) guards() []document.Part {
 				frame.Grouped)
 		}
 		table.Rows = append(table.Rows, append([]string{g.Name}, counts...))
-		if g.Note != "" {
-			notes = append(notes, textutil.Capitalize(g.Name)+": "+g.Note+".")
+		if g.Effect == nil {
+			notes = append(notes, `The row "`+g.Name+`" `+g.Note+".")
+		} else if g.Note != "" {
+			notes = append(notes, `Note on the row "`+g.Name+`": `+g.Note+".")
 		}
 	}
 	return []document.Part{document.Heading("What each protection would have done"), table, document.List{Items: notes}}

@@ -334,8 +334,8 @@ func (t election) limits() document.Lines {
 		assumed = append(assumed, oneCluster)
 	}
 	if len(t.Hosts) > 1 && t.audited.log.Header.Doubt.Skew == 0 {
-		assumed = append(assumed, "assumed: the clocks of the hosts agree; --offset corrects one, and --skew allows "+
-			"for a difference")
+		assumed = append(assumed, "assumed: the clocks of the hosts agree; if not, correct a clock with --offset, "+
+			"or set a tolerance with --skew")
 	}
 	return append(assumed, sliceutil.Map(t.Notes, func(note string) string { return "note: " + note })...)
 }

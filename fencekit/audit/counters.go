@@ -40,8 +40,7 @@ const nanoseconds = "ns"
 var leaseMeanings = []meaning{
 	grants: {"grants", "grants", "the lock service granted a lock"},
 	attempts: {"attempts", "holds",
-		"a client acted as holder of a lock; an attempt counts only if it ends before the trial's time limit, " +
-			"if there is one"},
+		"a client acted as holder of a lock, and finished before the trial's time limit (if there is one)"},
 	sent:    {"sent", "writes", "a client sent a write, whether or not it was applied"},
 	aborted: {"aborted", "writes", "a client aborted a write before sending it"},
 	unlockedArrived: {"unlocked_arrived", "writes",
@@ -51,7 +50,7 @@ var leaseMeanings = []meaning{
 		"a write overwrote another client's value that has a higher token number (or a newer grant, " +
 			"if there are no tokens)"},
 	newerOverwritten: {"newer_overwritten", "writes",
-		"a write overwrote what another client wrote under a newer grant, whatever the tokens"},
+		"a write overwrote what another client wrote under a newer grant, regardless of their tokens"},
 	refused: {"refused", "writes", "the store refused a write"},
 	refusedLive: {"refused_live", "writes",
 		"the store refused a write although its sender's lease was valid, or was not yet due to end"},

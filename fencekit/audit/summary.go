@@ -422,7 +422,7 @@ func (h *history) sayFailure(x *hold) string {
 		said += ", when the lock was granted again"
 	}
 	if next := last.next; next != none && next != l.EndSeq && h.time(next) > l.To {
-		said += fmt.Sprintf("; %s got the lock %s later", h.log.Events[next].First("to"), since(h.time(next)))
+		said += fmt.Sprintf(". %s got the lock %s later", h.log.Events[next].First("to"), since(h.time(next)))
 	}
 	return said + "."
 }

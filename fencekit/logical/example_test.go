@@ -55,11 +55,11 @@ func ExampleOrderOf() {
 	// A → F: true
 	// A → D: true
 	// A ∥ E: true
-	// P1: local A (line 2)
-	// P1: send B m1 (line 4), next in the same process
-	// P2: recv C m1 (line 5), which P1 had sent
-	// P2: send D m2 (line 6), next in the same process
-	// P3: recv F m2 (line 7), which P2 had sent
+	// P1 logs "A" (line 2)
+	// P1 then sends "m1" (id B, line 4)
+	// P2 receives "m1" (id C, line 5), which P1 had sent
+	// P2 then sends "m2" (id D, line 6)
+	// P3 receives "m2" (id F, line 7), which P2 had sent
 }
 
 // Two services exchange one message. The receipt counts on from the sender.

@@ -111,50 +111,64 @@ func (o *Order) Words(path []int) []string {
 		if !o.Has(e) {
 			continue
 		}
-		said := o.log.Events[e].Actor + ": " + o.what(e)
-		if i > 0 {
-			said += o.because(path[i-1], e)
+		if i == 0 {
+			all = append(all, o.log.Events[e].Actor+" "+o.action(e))
+		} else {
+			all = append(all, o.stepSentence(path[i-1], e))
 		}
-		all = append(all, said)
 	}
 	return all
 }
 
-// because says why an event comes after the one before it on a way.
-func (o *Order) because(from, to int) string {
+// stepSentence describes an event, and says why it follows the previous event of a path.
+func (o *Order) stepSentence(from, to int) string {
+	actor, action := o.log.Events[to].Actor, o.action(to)
 	for _, edge := range o.into(to) {
 		if edge.From != from {
 			continue
 		}
 		switch edge.Why {
 		case ByMessage:
-			return ", which " + o.log.Events[from].Actor + " had sent"
+			return actor + " " + action + ", which " + o.log.Events[from].Actor + " had sent"
 		case ByDeclaration:
-			return ", declared to come after " + o.what(from)
+			return actor + " " + action + ", and the log says that this depends on the previous step"
 		}
-		return ", next in the same process"
+		return actor + " then " + action
 	}
-	return ""
+	return actor + " " + action
 }
 
 // longestID is that of an id that is said: "A", "patient-reserves". Longer ones, as of spans, are for programs.
 const longestID = 16
 
-// what says what an event is, in few words.
-func (o *Order) what(e int) string {
+// actionVerbs are keyed by the kind of event.
+var actionVerbs = map[string]string{"send": "sends", "recv": "receives", "deliver": "delivers", "process": "processes",
+	"create": "creates", "begin": "begins", "end": "ends", "local": "logs"}
+
+// action describes an event as a verb with its object: sends "m1" (id B, line 4).
+func (o *Order) action(e int) string {
 	x := &o.log.Events[e]
-	parts := []string{string(x.Kind)}
-	label, _ := x.Get("label")
-	for _, key := range []string{"id", "label", "type", "msg", "text", "name", "span"} {
-		if v, ok := x.Get(key); ok && !slices.Contains(parts, v) && (key != "id" || len(v) <= longestID) {
-			if key == "type" && strings.HasPrefix(label, v+" ") {
-				break // "reply to POST /charge" is a reply
-			}
-			parts = append(parts, v)
-		}
-		if len(parts) == 3 {
+	id, place := x.First("id"), x.Place()
+	if len(id) > longestID {
+		id = ""
+	}
+	name := id
+	for _, key := range []string{"label", "type", "msg", "text", "name", "span"} {
+		if v := x.First(key); v != "" {
+			name = v
 			break
 		}
 	}
-	return fmt.Sprintf("%s (%s)", strings.Join(parts, " "), x.Place())
+	if id != "" && id != name {
+		place = "id " + id + ", " + place
+	}
+	if msg := x.First("msg"); id == "" && msg != "" && msg != name {
+		place = msg + ", " + place
+	}
+	verb, known := actionVerbs[string(x.Kind)]
+	if !known || name == "" {
+		verb = "logs"
+		name = strings.TrimSpace(string(x.Kind) + " " + name)
+	}
+	return fmt.Sprintf(`%s "%s" (%s)`, verb, name, place)
 }

@@ -8,9 +8,9 @@ import (
 )
 
 // Contradictions returns a sentence, without a full stop, for each step of the relation of a log of spans whose clock
-// labels say the opposite, such as: "POST /reserve of inventory starts 2.998s before its caller, reserve stock of
-// checkout, by their timestamps". They are in the order of [logical.Order.Contradictions]. By labels alone, these would
-// have come the other way round.
+// labels say the opposite, such as: timestamps show that "reserve" of inventory starts 2.998s before its caller,
+// "order" of checkout. They are in the order of [logical.Order.Contradictions]. By labels alone, these would have come
+// the other way round.
 func Contradictions(o *logical.Order) []string {
 	var all []string
 	events := o.Log().Events
@@ -29,7 +29,7 @@ func Contradictions(o *logical.Order) []string {
 func subject(e *trace.Event) string {
 	switch kind := e.First("type"); {
 	case e.Kind == trace.KindLocal:
-		return fmt.Sprintf("%s in %s comes", e.First("text"), name(e))
+		return fmt.Sprintf(`"%s" in %s comes`, e.First("text"), name(e))
 	case e.Kind == trace.KindEnd, e.Kind == trace.KindRecv && (kind == "reply" || kind == "link"):
 		return name(e) + " ends"
 	}
@@ -40,7 +40,7 @@ func subject(e *trace.Event) string {
 func cause(from, to *trace.Event, why logical.Reason) string {
 	switch kind := to.First("type"); {
 	case why == logical.ByProgram && from.Kind == trace.KindLocal:
-		return from.First("text") + ", which precedes it in the span"
+		return `"` + from.First("text") + `", which precedes it in the span`
 	case why == logical.ByProgram:
 		return "it starts"
 	case kind == "reply":
@@ -56,4 +56,4 @@ func cause(from, to *trace.Event, why logical.Reason) string {
 }
 
 // name names the span of an event.
-func name(e *trace.Event) string { return e.First("thread") + " of " + e.Actor }
+func name(e *trace.Event) string { return `"` + e.First("thread") + `" of ` + e.Actor }

@@ -73,7 +73,7 @@ func ExampleContradictions() {
 		fmt.Println(sentence)
 	}
 	// Output:
-	// timestamps show that POST /reserve of inventory starts 2.998s before its caller, reserve stock of checkout
+	// timestamps show that "POST /reserve" of inventory starts 2.998s before its caller, "reserve stock" of checkout
 }
 
 // An export of a running system, of which one service's spans have not arrived.
@@ -107,7 +107,7 @@ func ExampleReadJaeger() {
 	}
 	fmt.Println(spans.Contradictions(relation(log))[0])
 	// Output:
-	// timestamps show that POST /reserve of inventory starts 2.998s before its caller, reserve stock of checkout
+	// timestamps show that "POST /reserve" of inventory starts 2.998s before its caller, "reserve stock" of checkout
 }
 
 // OTLP alone, without recognising it.

@@ -77,7 +77,7 @@ func TestRepliesAreDoubted(t *testing.T) {
 			t.Errorf("%s: the server's end is before the client's: got %v, want %v", c.name, got, c.reply)
 		}
 		said := strings.Join(notes(l), "\n")
-		want := "may have ended after its parent, call of A: " + c.note
+		want := `may have ended after its parent, "call" of A: ` + c.note
 		if c.note == "" && strings.Contains(said, "may have ended after") || c.note != "" &&
 			!strings.Contains(said, want) {
 			t.Errorf("%s: notes: got %q, want %q", c.name, said, c.note)
@@ -559,13 +559,13 @@ func TestContradictionsAreSaidWithNames(t *testing.T) {
 	}
 	got := Contradictions(mustOrder(t, mustRead(t, Options{}, otlpOf(doc))))
 	want := []string{
-		"timestamps show that answer of B starts 2.999s before its caller, ask of A",
-		"timestamps show that mail of C ends 1ms before the start of shop of A, which it links to",
-		"timestamps show that sweep of A ends 2ms before the start of shop of A, which it links to",
-		"timestamps show that step 2 in shop of A comes 10ms before step 1, which precedes it in the span",
-		"timestamps show that step 3 in shop of A comes 25ms before step 2, which precedes it in the span",
-		"timestamps show that ask of A starts 1ms before shop of A, which it follows",
-		"timestamps show that shop of A ends 20ms before step 4, which precedes it in the span",
+		`timestamps show that "answer" of B starts 2.999s before its caller, "ask" of A`,
+		`timestamps show that "mail" of C ends 1ms before the start of "shop" of A, which it links to`,
+		`timestamps show that "sweep" of A ends 2ms before the start of "shop" of A, which it links to`,
+		`timestamps show that "step 2" in "shop" of A comes 10ms before "step 1", which precedes it in the span`,
+		`timestamps show that "step 3" in "shop" of A comes 25ms before "step 2", which precedes it in the span`,
+		`timestamps show that "ask" of A starts 1ms before "shop" of A, which it follows`,
+		`timestamps show that "shop" of A ends 20ms before "step 4", which precedes it in the span`,
 	}
 	slices.Sort(got)
 	slices.Sort(want)
@@ -573,7 +573,7 @@ func TestContradictionsAreSaidWithNames(t *testing.T) {
 		t.Errorf("got:\n%s\nwant:\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 	ahead := Contradictions(mustOrder(t, mustRead(t, Options{TrustStatus: true}, otlpOf(call(3010, 3090)))))
-	const early = "timestamps show that call of A ends 2.99s before the end of its call, serve of B"
+	const early = `timestamps show that "call" of A ends 2.99s before the end of its call, "serve" of B`
 	if want := []string{early}; !slices.Equal(ahead, want) {
 		t.Errorf("ahead: got %q, want %q", ahead, want)
 	}

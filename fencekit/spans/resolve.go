@@ -166,7 +166,7 @@ func (x *reader) ends(s *span, lags map[clocks]int64) {
 	}
 	if code, doubt := x.doubt(p, s, lag); doubt != "" {
 		s.endNote = []trace.Field{trace.S("span", s.thread), trace.S("doubt", code),
-			trace.S("text", fmt.Sprintf("may have ended after its parent, %s of %s: %s", p.thread, p.service, doubt))}
+			trace.S("text", fmt.Sprintf(`may have ended after its parent, "%s" of %s: %s`, p.thread, p.service, doubt))}
 		return
 	}
 	s.waited = true

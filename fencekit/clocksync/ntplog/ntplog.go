@@ -79,8 +79,9 @@ type Skip struct {
 }
 
 // ErrUnknown says that a text is none of the logs that the package reads.
-var ErrUnknown = errors.New(`must be chrony's tracking, measurements or statistics log, its "System clock wrong" lines, ` +
-	"the output of chronyc tracking, ntpd's loopstats or peerstats, or a log with steps of ntpd, NTPsec or ntpdate")
+var ErrUnknown = errors.New("must be the log of a time daemon. For chrony, give its tracking, measurements or " +
+	`statistics log, its "System clock wrong" lines, or the output of chronyc tracking. ` +
+	"For ntpd, give loopstats or peerstats. A log with clock steps of ntpd, NTPsec or ntpdate also works")
 
 var errBackwards = errors.New("the time runs backwards, and no step explains it; the line before may be the wrong one")
 

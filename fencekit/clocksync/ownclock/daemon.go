@@ -35,24 +35,25 @@ func OfDaemon(l *ntplog.Log) (Report, error) {
 	r := Report{Title: "The local clock in " + l.Format, Bound: l.Bound, Remarks: l.Remarks()}
 	if untimed := sliceutil.Where(l.Samples, func(s sample) bool { return s.Time.IsZero() }); untimed != nil {
 		r.Remarks = append(r.Remarks,
-			fmt.Sprintf("%s:%d: no date in %s, which a picture must leave out; journalctl -o short-iso writes dates",
+			fmt.Sprintf("%s:%d: pictures leave out %s with no date; to get dates, use journalctl -o short-iso",
 				l.Name, untimed[0].Line, frame.Counted(len(untimed), "line")))
 	}
 	skipped := 0
 	for _, s := range l.Skipped {
 		skipped += s.Lines
 	}
-	caption := fmt.Sprintf("%s (%s): %s, %s skipped; a positive offset means that the clock is ahead and must "+
-		"be set back",
+	caption := fmt.Sprintf("%s (%s) has %s, with %s skipped. A positive offset means that the clock is ahead and "+
+		"must be set back",
 		l.Name, l.Format, frame.Counted(len(l.Samples), "sample"), frame.Counted(skipped, "line"))
 	worst := slices.MaxFunc(l.Samples, func(a, b sample) int { return cmp.Compare(math.Abs(a.Offset), math.Abs(b.Offset)) })
-	caption += fmt.Sprintf("; the largest offset is in line %d%s",
+	caption += fmt.Sprintf(". The largest offset is in line %d%s",
 		worst.Line, strings.TrimSuffix(", at "+worst.Stamp, ", at "))
 	if l.Format == "chronyc tracking" && finite(worst.High) { // often one sample, whose bound the summary lacks
-		caption += fmt.Sprintf(": %v ± %v", ntplog.Duration(worst.Offset), ntplog.Duration(worst.High-worst.Offset))
+		caption += fmt.Sprintf(", and is %v ± %v",
+			ntplog.Duration(worst.Offset), ntplog.Duration(worst.High-worst.Offset))
 	}
 	if l.Format == "ntpd loopstats" {
-		caption += ", apart from steps, whose sizes this log lacks"
+		caption += ". Clock steps may have been larger, but this log does not give their sizes"
 	}
 	if i := slices.IndexFunc(l.Samples, func(s sample) bool { return math.Abs(s.Remaining) > math.Abs(worst.Offset) }); i >= 0 {
 		r.Remarks = append(r.Remarks, fmt.Sprintf("%s:%d: the clock is ahead by another %v that is still being slewed; the offsets leave that out",

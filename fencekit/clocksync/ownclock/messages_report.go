@@ -20,15 +20,15 @@ func (n *network) report(a Assumptions) (Report, error) {
 		}
 	}
 	if i := slices.IndexFunc(stretches, func(s stretch) bool { return !finite(s.points[0].low + s.points[0].high) }); i >= 0 {
-		n.remarks = append(n.remarks, stretches[i].points[0].machine.name+" has a stretch with messages in one direction only: "+
-			"a jump can go unseen there, and its bound holds only if there was none")
+		n.remarks = append(n.remarks, stretches[i].points[0].machine.name+" has a period with messages in one "+
+			"direction only. A clock jump in that period could go unseen, and would make the bound wrong")
 	}
 	if n.ordered && !slices.ContainsFunc(n.log.Events, func(e trace.Event) bool { return e.Clock != e.At }) {
 		n.remarks = append(n.remarks, "no event has a field clock that differs from its time, "+
 			"so the first column is read as each process's own clock")
 	}
-	caption := fmt.Sprintf("How far each clock is ahead of %s (assuming drift of at most %v ppm, "+
-		"and timestamps exact to %v); %s",
+	caption := fmt.Sprintf("The offsets show how far each clock is ahead of %s's clock. "+
+		"They assume that clocks drift by at most %v ppm, and that timestamps are exact to %v. %s",
 		n.reference.name, a.Drift, a.Resolution, n.jumps(stretches))
 	r := Report{Title: "Clocks against " + n.reference.name, Bound: "range that the messages allow", Remarks: n.remarks}
 	return r.withTables(caption, n.samples(points, stretches), n.summary(stretches))
@@ -38,16 +38,18 @@ func (n *network) report(a Assumptions) (Report, error) {
 func (n *network) jumps(stretches []stretch) string {
 	jumps := sliceutil.Where(stretches, func(s stretch) bool { return s.before != nil })
 	if jumps == nil {
-		return "the messages show no clock jump"
+		return "The messages show no clock jump"
 	}
 	first, direction := jumps[0], "forward"
 	if first.jump < 0 {
 		direction = "back"
 	}
-	text := fmt.Sprintf("%s jumped %s by at least %v, or a timestamp is wrong (%s)", first.before.machine.name, direction,
+	text := fmt.Sprintf("Either the clock of %s jumped %s by at least %v, or a timestamp is wrong (%s)",
+		first.before.machine.name, direction,
 		time.Duration(math.Abs(first.jump)).Truncate(time.Microsecond), n.log.Places(first.before.event, first.after.event))
 	if len(jumps) > 1 {
-		text += fmt.Sprintf("; %d jumps in all, which a faster drift or several hosts under one name would also cause", len(jumps))
+		text += fmt.Sprintf(". There are %d jumps in all. A faster drift, or several hosts that share a name, "+
+			"would look the same", len(jumps))
 	}
 	return text
 }

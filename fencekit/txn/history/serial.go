@@ -65,7 +65,7 @@ func (h *History) explains(order []int) bool {
 // View holds if in some serial order every read sees the same write as in the history, and every item has the same last write.
 // It tries all orders, and is Unknown beyond [MaxEnumeratedTxns] or [MaxEnumeratedOps] unless the reads alone rule out all.
 func (c *Conflicts) View() audit.Verdict {
-	const what = "the same reads and last writes"
+	const what = "the same reads and final writes as this history"
 	v := c.equivalent(what, c.counts)
 	if v.Outcome == audit.Unknown && c.gap == "" && c.onlyReadsOrder() {
 		if serial, _ := c.Verdict(); serial.Outcome == audit.Violated {
@@ -105,7 +105,8 @@ func (c *Conflicts) FinalState() audit.Verdict {
 			}
 		}
 	}
-	return c.equivalent("the same final state, whatever the transactions compute", func(read int) bool { return live[read] })
+	return c.equivalent("the same final state as this history, whatever the transactions compute",
+		func(read int) bool { return live[read] })
 }
 
 func (c *Conflicts) equivalent(what string, matters func(read int) bool) audit.Verdict {

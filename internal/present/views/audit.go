@@ -94,7 +94,8 @@ func MappingHint(command string, e *table.UnmappedError) []string {
 	paragraph := func(format string, args ...any) {
 		lines = slices.Concat(lines, []string{""}, display.Wrap(display.Line(fmt.Sprintf(format, args...)), width))
 	}
-	paragraph("It has the columns %s, and the actions %s. If this guess is right, run:", columns(e.Columns),
+	paragraph("The file has the columns %s. Its rows have the actions %s. The command below guesses what they mean. "+
+		"Check it, and then run it:", columns(e.Columns),
 		actions(e.Actions))
 	lines = append(lines, "", "  "+command+` \`, "    --map "+e.Map+` \`, "    --words "+e.Words)
 	if len(e.OtherActions) > 0 {
@@ -102,8 +103,8 @@ func MappingHint(command string, e *table.UnmappedError) []string {
 			"Other meanings are grant, renew, release, lost, refused and read.", actions(e.OtherActions))
 	}
 	if len(e.LockColumns) > 0 {
-		paragraph("The guess assumes that all rows are about one lock. If a column names the lock, add lock=COLUMN "+
-			"to --map. Unused columns: %s.", columns(e.LockColumns))
+		paragraph("The guess assumes that all rows are about one lock. If a column names the lock, "+
+			"add lock=COLUMN to --map. These columns are unused: %s.", columns(e.LockColumns))
 	}
 	return lines
 }

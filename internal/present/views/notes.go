@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
 
@@ -26,24 +27,32 @@ func AuditNotes(l *trace.Log, r *audit.Report) []string {
 	for _, x := range r.Remarks {
 		notes = append(notes, fmt.Sprintf("assumed: %s (%s)", x.Sentence, places(l, x.Count, x.First)))
 	}
-	words = nil
-	for _, x := range r.Unjudged {
-		word := fmt.Sprintf("%d %s", x.Count, x.Kind)
-		if x.Family != "" {
-			word += " (checked only with family=" + x.Family + ")"
-		} else if x.Lacks != "" {
-			word += " (without the field " + x.Lacks + ")"
-		}
-		words = append(words, word)
-	}
-	if words != nil {
-		notes = append(notes, "events not checked by any rule: "+strings.Join(words, ", "))
-	}
+	notes = append(notes, uncheckedNotes(r)...)
 	if Unjudged(l, r) && slices.ContainsFunc(l.Events, hasMessage) {
-		notes = append(notes, "this log has messages but no lease events, and names no family; "+WhatCausalityDoes+
-			"; to check the order of its deliveries, write family=causal after the word timeline, or in the header")
+		notes = append(notes, "this log has messages but no lease events, and names no family. The command "+
+			WhatCausalityDoes+". To check the order of deliveries, write family=causal in the log's header, "+
+			"or after the word timeline")
 	}
 	return notes
+}
+
+// uncheckedNotes lists the events that no rule read, in one sentence for each reason.
+func uncheckedNotes(r *audit.Report) []string {
+	var reasons []string
+	events := map[string][]string{} // by reason
+	for _, x := range r.Unjudged {
+		reason := ""
+		if x.Family != "" {
+			reason = ", because that needs family=" + x.Family
+		} else if x.Lacks != "" {
+			reason = ", because the " + x.Lacks + " field is missing"
+		}
+		reasons = append(reasons, reason)
+		events[reason] = append(events[reason], textutil.Count(x.Count, string(x.Kind)+" event"))
+	}
+	return sliceutil.Map(sliceutil.Distinct(reasons), func(reason string) string {
+		return "the rules did not check " + textutil.Join(events[reason], "and") + reason
+	})
 }
 
 // WhatCausalityDoes is for a log that no rule judges.

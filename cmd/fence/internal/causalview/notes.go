@@ -22,7 +22,7 @@ func (h *Log) About() string {
 	if inside < len(h.log.Events) {
 		events += fmt.Sprintf(", %d of them", inside)
 	}
-	return fmt.Sprintf("%s: %s in %s: %s; %s", h.Name, events,
+	return fmt.Sprintf("%s: %s in %s (%s); %s", h.Name, events,
 		textutil.Count(len(h.procs), "sequential process"), h.chains(), trace.Program)
 }
 
@@ -142,15 +142,19 @@ func (h *Log) noted() (notes []string) {
 		text, _ := e.Get("text")
 		whose := e.Actor
 		if span, ok := e.Get("span"); ok {
-			whose = span + " of " + whose
+			whose = `"` + span + `" of ` + whose
 		} else if e.First("input") == "file" {
 			whose = "the file"
 		}
 		if span, _ := e.Get("span"); servers[logical.Chain{Actor: e.Actor, Thread: span}] && !h.Trusted &&
 			(e.First("doubt") == "timestamps" || strings.Contains(text, ": by the timestamps")) { // older logs have only the words
-			text += ". With --trust-status, the call's status decides"
+			text += ". Add --trust-status to decide this by the call's status instead"
 		}
-		notes = append(notes, "note: "+whose+": "+text)
+		if e.First("doubt") != "" { // the span is the subject of the text
+			notes = append(notes, "the span "+whose+" "+text)
+		} else {
+			notes = append(notes, "note on "+whose+": "+text)
+		}
 	}
 	return notes
 }

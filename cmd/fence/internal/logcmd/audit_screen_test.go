@@ -58,7 +58,7 @@ func TestUnmappedColumnsGetACommandThatRuns(t *testing.T) {
 }
 
 func TestAGuessedMapSaysWhatItLeavesOut(t *testing.T) {
-	const action, column = `leaves out "write_ok".`, "Unused columns: job."
+	const action, column = `leaves out "write_ok".`, "These columns are unused: job."
 	for _, c := range []struct {
 		lockColumn, write string
 		want              [2]bool

@@ -23,7 +23,7 @@ func TestCausalitySaysMore(t *testing.T) {
 			"each treated as a local step of its process: recvd (line 2; perhaps recv)",
 		"causality fell.log":                      "A's own clock stepped back by at least 6 ms between a and b",
 		"causality ask.log --from a --to d":       "another path leads through B, in 3 steps:",
-		"causality ask.log --why d":               "a happened before d, in 3 steps:",
+		"causality ask.log --why d":               "\"a\" happened before \"d\", in 3 steps:",
 		"causality ask.log --from a --to d -f md": "another path leads through B",
 	} {
 		if out := strings.Join(strings.Fields(MustRun(t, Words(args)...)), " "); !strings.Contains(out, want) {
@@ -150,7 +150,7 @@ func TestTracesInWords(t *testing.T) {
 		t.Errorf("got %d and %s, want %q", r.Code, r.Errors, want)
 	}
 	whole := strings.Join(strings.Fields(MustRun(t, Words(file)...)), " ")
-	if want := "the timestamps say so. With --trust-status, the call's status decides"; strings.Count(whole,
+	if want := "say so. Add --trust-status to decide this by the call's status instead"; strings.Count(whole,
 		want) != 1 ||
 		strings.Count(whole, "--trust-status") != 1 {
 		t.Errorf("got\n%s\nwant %q once", whole, want)
@@ -203,23 +203,23 @@ func TestCausalityAnswers(t *testing.T) {
 	MustRun(t, Words("run phone-call -o p.log")...)
 	WriteFile(t, "two.md", "```timeline\n0 | A | local\n```\n\n```timeline\n0 | B | local | id=x\n1 | B | local | id=y\n```\n")
 	for _, c := range []struct{ args, want string }{
-		{"c.log --from a --to f", "a happened before f, in 2 steps:\n"},
-		{"c.log --from b --to e", "Inventory: recv c request (line 4), which Checkout had sent\n"},
-		{"c.log --from #0 --to 8", "a happened before f, in 2 steps:\n"},
+		{"c.log --from a --to f", "\"a\" happened before \"f\", in 2 steps:\n"},
+		{"c.log --from b --to e", "Inventory receives \"request\" (id c, line 4), which Checkout had sent\n"},
+		{"c.log --from #0 --to 8", "\"a\" happened before \"f\", in 2 steps:\n"},
 		{"c.log --from f --to a", "f did not happen before a: it is the other way round, and --from a --to f shows the path"},
 		{"c.log --from a --to x", "a and x are concurrent"},
 		{"c.log --from a --to a", "a; choose two different events"},
-		{"c.log --of d", "d (Inventory) has 3 events in its past, 2 in its future, and 1 concurrent with it"},
+		{"c.log --of d", `"d" of Inventory happened after 3 events, before 2, and concurrently with 1`},
 		{"c.log --of d", "it may have caused     8  30  Checkout   recv   f"},
-		{"c.log --why e", "a happened before e, in 4 steps:"},
+		{"c.log --why e", "\"a\" happened before \"e\", in 4 steps:"},
 		{"c.log --why x", "x has no cause in the log: it is the first event of Analytics"},
 		{"c.log --concurrent", "6 pairs of concurrent events, out of 21"},
 		{"c.log --concurrent -f csv", "a,Checkout,x,Analytics\n"},
 		{"c.log --from x --to f -f json", `{"answer":"x and f are concurrent: `},
 		{"c.log --edges", "b     Checkout   c   Inventory  message"},
 		{"p.log --from decided --to left", "decided and left are concurrent"},
-		{"two.md", "two.md: 1 event in 1 sequential process: A"},
-		{"two.md --timeline 2 --from x --to y", "x happened before y, in 1 step:"},
+		{"two.md", "two.md: 1 event in 1 sequential process (A)"},
+		{"two.md --timeline 2 --from x --to y", "\"x\" happened before \"y\", in 1 step:"},
 	} {
 		r := Fence(append([]string{"causality"}, Words(c.args)...)...)
 		if r.Code != cli.ExitFine || !strings.Contains(r.Out, c.want) {

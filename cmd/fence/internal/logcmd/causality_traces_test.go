@@ -30,13 +30,13 @@ func TestTracesShown(t *testing.T) {
 func TestTracesAnswer(t *testing.T) {
 	CopyTraces(t)
 	for args, want := range map[string]string{
-		"--why|ask bank starts": "\"POST /orders starts\" happened before \"ask bank " +
-			"starts\", in 5 steps:\n",
-		"--why|daafc5727329793f.start": "\"POST /orders starts\" happened before \"ask bank " +
-			"starts\", in 5 steps:\n",
+		"--why|ask bank starts": "\"POST /orders starts\" " +
+			"happened before \"ask bank starts\", in 5 steps:\n",
+		"--why|daafc5727329793f.start": "\"POST /orders starts\" " +
+			"happened before \"ask bank starts\", in 5 steps:\n",
 		"--from|POST /reserve ends|--to|POST /charge ends": "POST /reserve ends and POST /charge ends are concurrent",
-		"--from|#9|--to|POST /orders ends": "\"update stock ends\" happened before \"POST " +
-			"/orders ends\", in",
+		"--from|#9|--to|POST /orders ends": "\"update stock ends\" " +
+			"happened before \"POST /orders ends\", in",
 		"--edges":        "POST /orders starts    checkout/POST /orders    reserve stock starts",
 		"--trust-status": `"charge card" of checkout ends 300µs before`,
 		"--trace|9e2fb1ae31686d3dcd798129dd9230be": "checkout.otlp.json: 33 events, 30 of them in 10",

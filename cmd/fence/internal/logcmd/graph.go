@@ -53,7 +53,7 @@ wait-for graph.`,
 		}
 		f, err := frame.New(frame.Strings("graph", titles), frame.Strings("from", from), frame.Strings("to", to), frame.Strings("label", labels))
 		return render.WithAnswer(o,
-			screens.GraphAnswer)(f.WithCaption("Each row is an edge; -o FILE.png draws the graph"),
+			screens.GraphAnswer)(f.WithCaption("Each row is an edge of the graph. To draw the graph, add -o FILE.png"),
 			err)
 	})
 }

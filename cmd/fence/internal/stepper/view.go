@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/display"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // screen returns what the viewer shows: lines of at most so many columns, and of at most so many lines unless height is
@@ -213,9 +214,10 @@ func (v *Viewer) end(verb string, i int) string {
 	e, here := &l.Events[i], v.event()
 	apart, word := e.At-here.At, "later"
 	if apart < 0 {
-		apart, word = -apart, "before"
+		apart, word = -apart, "earlier"
 	}
-	return fmt.Sprintf("%s %s at %s, %s ms %s, event #%d", verb, e.Actor, l.When(e.At), trace.D("", apart).Value, word, i)
+	return fmt.Sprintf("The message is %s %s at %s, %s ms %s (event #%d).",
+		verb, e.Actor, l.When(e.At), trace.D("", apart).Value, word, i)
 }
 
 // stamps says the event's logical time, and how many events are before, after and beside it.
@@ -239,12 +241,11 @@ func (v *Viewer) stamps() []string {
 		}
 	}
 	before, after, beside := len(past), len(l.order.Future(v.at)), len(l.order.ConcurrentWith(v.at))
-	are := fmt.Sprintf("%d are", beside)
-	if beside == 1 {
-		are = "1 is"
+	return []string{
+		fmt.Sprintf("Its Lamport timestamp is %d, and its vector is [%s].", l.lamport[v.at], strings.Join(vector, " ")),
+		fmt.Sprintf("It happened after %s, before %d, and concurrently with %d.", textutil.Count(before, "event"),
+			after, beside),
 	}
-	return []string{fmt.Sprintf("Lamport %d, vector %s; %d happened before it, %d after it, %s concurrent with it",
-		l.lamport[v.at], strings.Join(vector, " "), before, after, are)}
 }
 
 // helpLines are the keys, and what the event's kind means.

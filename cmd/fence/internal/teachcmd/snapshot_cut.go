@@ -62,9 +62,8 @@ code is 1 if the cut is not consistent.`,
 func cutsOf(o *cli.Output, l *trace.Log) (*snapshot.Cuts, error) {
 	cuts, err := snapshot.CutsOf(l)
 	if err == nil && len(cuts.Remarks()) > 0 {
-		o.App.Remark("%s", textutil.Few(sliceutil.Map(cuts.Remarks(),
-			func(r logical.Remark) string { return r.Sentence }),
-			3, ""))
+		sentences := sliceutil.Map(cuts.Remarks(), func(r logical.Remark) string { return r.Sentence })
+		o.App.Remark("%s", textutil.Few(sentences, 3, ""))
 	}
 	if i := slices.IndexFunc(l.Events, func(e trace.Event) bool { return !e.Kind.Known() && e.First("msg") != "" }); i >= 0 {
 		o.App.Remark("%s: the event %q does not count as receiving a message; use the events send and recv for messages",
