@@ -220,7 +220,8 @@ func (n *narrator) granted(at int32) {
 	}
 	for i := range n.t.Grants[:at] {
 		if o := &n.t.Grants[i]; o.Client != g.Client && o.LetGo > g.At {
-			n.say(g.At, "%s, whose lease with token %d has ended, still believes that it holds the lock, until %s.",
+			n.say(g.At, "%s's lease with token %d has ended. That client still believes that it holds the "+
+				"lock, until %s.",
 				lease.ClientName(o.Client), o.Token, timetext.Instant(o.LetGo))
 		}
 	}
@@ -299,7 +300,7 @@ func (n *narrator) decision(check trace.Event, believed, real time.Duration) str
 	case aborted:
 		return fmt.Sprintf("That is not above the margin of %v, so it aborts", margin)
 	case real <= margin:
-		return fmt.Sprintf("That is above the margin of %v, so it goes on; with a correct clock it would have aborted",
+		return fmt.Sprintf("That is above the margin of %v, so it goes on. With a correct clock it would have aborted",
 			margin)
 	}
 	return fmt.Sprintf("That is above the margin of %v, so it goes on", margin)
@@ -317,11 +318,11 @@ func (n *narrator) service(e trace.Event, at int32) {
 		n.say(e.At, "The lock service fails over and loses token %d, and the lease with it.", g.Token)
 	case e.Kind == trace.KindGrant:
 		to, _ := e.Get("to")
-		n.say(e.At, "%s is granted the lock with token %d: now %s believe that they hold it.", to, token,
+		n.say(e.At, "%s is granted the lock with token %d. Now %s believe that they hold it.", to, token,
 			n.believers(e.At))
 	case e.Kind == trace.KindRelease && mine:
 		if by, stranger := e.Get("by"); stranger {
-			n.say(e.At, "%s releases its own hold, and that frees this lease too.", by)
+			n.say(e.At, "%s releases the lock, which also ends the lease of this attempt.", by)
 		}
 	}
 }
@@ -353,7 +354,8 @@ func (n *narrator) arrives(e trace.Event, hold string) {
 	f := &n.fates[i]
 	if !strings.HasPrefix(id, hold+".") {
 		if f.applied() {
-			n.say(e.At, "%s's write with token %d is applied meanwhile.", lease.ClientName(f.w.Client), f.w.Token)
+			n.say(e.At, "Meanwhile, the store applies %s's write with token %d.",
+				lease.ClientName(f.w.Client), f.w.Token)
 		}
 		return
 	}
@@ -392,16 +394,18 @@ func (n *narrator) replaced(f *fate) string {
 	case f.destroyed():
 		return fmt.Sprintf("over %s's newer value (token %d), so that work is destroyed", who, f.over.Token)
 	case f.newer() && f.sameToken():
-		return fmt.Sprintf("over %s's value with the same token %d, whose grant is newer: "+
-			"nobody can tell the two apart",
+		return fmt.Sprintf("over %s's value with the same token %d, although that client got the lock later. "+
+			"The store cannot tell the two writes apart",
 			who, f.over.Token)
 	case f.newer():
 		return fmt.Sprintf("over %s's value with the lower token %d, which was granted later", who,
 			f.over.Token)
 	case f.sameToken():
-		return fmt.Sprintf("over %s's value with the same token %d: nobody can tell the two apart", who, f.over.Token)
+		return fmt.Sprintf("over %s's value with the same token %d. The store cannot tell the two writes apart",
+			who, f.over.Token)
 	case f.lost:
-		return fmt.Sprintf("over %s's value with token %d, written after this client's read: that update is lost", who,
+		return fmt.Sprintf("over %s's value with token %d. That value was written after this client's read, "+
+			"so the update is lost", who,
 			f.over.Token)
 	}
 	return fmt.Sprintf("over %s's older value (token %d)", who, f.over.Token)
@@ -416,10 +420,10 @@ func (n *narrator) letsGo(at int32) {
 		n.say(g.LetGo, "%s releases the lock.", name)
 	case g.Freed >= 0:
 		stranger := &n.t.Grants[g.Freed]
-		n.say(g.LetGo, "%s releases the lock, and this frees the lease of %s, token %d.", name,
+		n.say(g.LetGo, "%s releases the lock, and this frees the lease of %s (token %d).", name,
 			lease.ClientName(stranger.Client), stranger.Token)
 	default:
-		n.say(g.LetGo, "%s asks to release the lock; the lock service refuses, because the lease has ended.", name)
+		n.say(g.LetGo, "%s asks to release the lock. The lock service refuses, because the lease has ended.", name)
 	}
 }
 
@@ -447,10 +451,10 @@ func (n *narrator) aftermath(at int32) {
 		}
 		switch {
 		case f.destroyed():
-			n.say(f.w.Arrive, "%s's unlocked write with the older token %d overwrites its value: "+
-				"this attempt's work is destroyed.", lease.ClientName(f.w.Client), f.w.Token)
+			n.say(f.w.Arrive, "%s's unlocked write with the older token %d overwrites the value, "+
+				"so this attempt's work is destroyed.", lease.ClientName(f.w.Client), f.w.Token)
 		case f.lost:
-			n.say(f.w.Arrive, "%s overwrites the value, based on an earlier read: this attempt's update is lost.",
+			n.say(f.w.Arrive, "%s overwrites the value, based on an earlier read, so this attempt's update is lost.",
 				lease.ClientName(f.w.Client))
 		}
 	}

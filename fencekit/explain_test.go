@@ -42,14 +42,14 @@ var told = []struct {
 		change: func(p *lease.Params) {
 			p.ReadModifyWrite, p.Fence = true, lease.OnReadsAndWrites
 		}},
-	{name: "margin-cancelled", posture: lease.Check, says: "with a correct clock it would have aborted",
+	{name: "margin-cancelled", posture: lease.Check, says: "With a correct clock it would have aborted",
 		change: func(p *lease.Params) {
 			p.Margin, p.Sources = 500*time.Millisecond, lease.Steps|lease.Delay
 		}},
 	{name: "stranger-released", posture: lease.Unprotected,
 		change: func(p *lease.Params) { p.Release = lease.Uncompared }, says: "frees the lease of"},
 	{name: "released-by-a-stranger", posture: lease.Unprotected,
-		change: func(p *lease.Params) { p.Release = lease.Uncompared }, says: "frees this lease too"},
+		change: func(p *lease.Params) { p.Release = lease.Uncompared }, says: "also ends the lease of this attempt"},
 	{name: "early-release", posture: lease.CheckFencing, says: "so it aborts", change: func(p *lease.Params) {
 		p.EarlyRelease, p.Writes, p.Margin = true, 3, 2*time.Second
 	}},
@@ -104,15 +104,15 @@ func TestStoriesAsTold(t *testing.T) {
 	}
 	// Together the stories hold every kind of sentence.
 	for _, words := range []string{
-		"asks for the lock", "after waiting for", "is paused for", "The lease expires", "now both C",
+		"asks for the lock", "after waiting for", "is paused for", "The lease expires", "Now both C",
 		"all believe that they hold it", "'s clock steps", "checks its clock",
-		"so it aborts", "so it goes on", "sends its write", "is applied meanwhile", "that work is destroyed",
+		"so it aborts", "so it goes on", "sends its write", "Meanwhile, the store applies", "that work is destroyed",
 		"as the first value",
 		"is refused: the store has seen token", "has already been used for a write",
 		"the lock service does not honour its lease",
-		"a newer holder has already read", "with the same token", "that update is lost", "frees the lease of",
+		"a newer holder has already read", "with the same token", "so the update is lost", "frees the lease of",
 		"releases the lock.",
-		"the lock service refuses", "and the lease with it", "The trial ends while", "both C", "but really",
+		"The lock service refuses", "and the lease with it", "The trial ends while", "both C", "but really",
 		"which is correct", "over its own value", "older value",
 		"still believes that it holds the lock, until",
 	} {

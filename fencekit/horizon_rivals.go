@@ -32,7 +32,7 @@ func rivalWarning(p lease.Params) string {
 		return ""
 	}
 	return fmt.Sprintf("all clients start together, so %.2g %% of the holds in a trial are contended, against %.2g "+
-		"%% in the long run; to measure destroyed work and two holders at once, "+
+		"%% in the long run. To measure destroyed work and two holders at once, "+
 		"use a longer horizon or think = exp(%v)", 100*inTrial,
 		100*inLongRun, think.Round(time.Millisecond))
 }

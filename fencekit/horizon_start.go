@@ -28,7 +28,7 @@ func startWarnings(ctx context.Context, combinations []*Experiment, pilots []pil
 			turn := min(float64(1e9*meanTurn(p, max(longestTurn, p.Horizon))), float64(lease.Longest/20))
 			length := time.Duration(turn).Round(time.Millisecond)
 			return []string{fmt.Sprintf("a client requests the lock only about every %v, so the horizon %v is too "+
-				"short to measure destroyed work, two holders at once and rates per hour; use a horizon of at least %v",
+				"short to measure destroyed work, two holders at once and rates per hour. Use a horizon of at least %v",
 				length,
 				p.Horizon, 20*length)}
 		}
@@ -100,8 +100,8 @@ func faultWarnings(combinations []*Experiment) (warnings []string) {
 		warnings = append(warnings, infiniteMeanNote+"; compare the rates per write")
 	}
 	if slices.ContainsFunc(combinations, func(e *Experiment) bool { return losesMostTokens(&e.Params) }) {
-		warnings = append(warnings, "failovers lose tokens about as fast as they are granted, or faster, so the rates "+
-			"with a fence depend on the horizon; lower failover-loses or lengthen failover-every")
+		warnings = append(warnings, "failovers lose tokens about as fast as they are granted, or faster. "+
+			"The rates with a fence therefore depend on the horizon; lower failover-loses or lengthen failover-every")
 	}
 	return warnings
 }

@@ -263,25 +263,27 @@ func (x *judgedRun) why(p Phenomenon, f *found) string {
 		}
 	case Overlap:
 		o := &x.timeline.Grants[f.other]
-		out += fmt.Sprintf(" and lets go at %s; %s is granted it at %s, and for %s both believe that they hold it",
+		out += fmt.Sprintf(" and acts as its holder until %s. %s is granted the lock at %s. For %s, "+
+			"both believe that they hold it",
 			timetext.Instant(g.LetGo), lease.ClientName(o.Client), timetext.Instant(o.At), timetext.Rounded(f.feature))
 	case Cancelled:
-		out += fmt.Sprintf("; its clock is set back by %s, and its check at %s sees %s of the lease left (really "+
-			"%s), so it sends",
+		out += fmt.Sprintf(". Its clock is set back by %s. Its check at %s sees %s of the lease left, "+
+			"so it sends the write. In fact, %s",
 			timetext.Rounded(f.cause), timetext.Instant(w.Check), timetext.Rounded(w.Believed), left(w.Remaining))
 	case PauseWindow:
-		out += fmt.Sprintf("; its check at %s passes with %s left, it pauses for %s, and its write lands %s after its "+
-			"lease was over", timetext.Instant(w.Check), timetext.Rounded(w.Remaining), timetext.Rounded(f.cause),
+		out += fmt.Sprintf(". Its check at %s passes with %s of the lease left. It then pauses for %s, so its write "+
+			"arrives %s after the lease has ended",
+			timetext.Instant(w.Check), timetext.Rounded(w.Remaining), timetext.Rounded(f.cause),
 			timetext.Rounded(w.Arrive-g.Ended))
 	case WireDelay:
 		o := &x.timeline.Grants[f.other]
-		out += fmt.Sprintf("; it sends %s before its lease is over, the network takes %s, and the write arrives %s "+
-			"after %s was granted token %d", timetext.Rounded(g.Ended-w.Send), timetext.Rounded(f.cause),
+		out += fmt.Sprintf(". It sends its write %s before its lease ends, but the network takes %s. The write "+
+			"arrives %s after %s was granted token %d", timetext.Rounded(g.Ended-w.Send), timetext.Rounded(f.cause),
 			timetext.Rounded(w.Arrive-o.At), lease.ClientName(o.Client),
 			o.Token)
 	case LoneDelay:
-		out += fmt.Sprintf("; it sends %s before its lease is over, the network takes %s, "+
-			"and the write arrives %s after the lease has ended, while nobody has the lock",
+		out += fmt.Sprintf(". It sends its write %s before its lease ends, but the network takes %s. "+
+			"The write arrives %s after the lease has ended, while nobody has the lock",
 			timetext.Rounded(g.Ended-w.Send), timetext.Rounded(f.cause), timetext.Rounded(w.Arrive-g.Ended))
 	}
 	return out + fmt.Sprintf(". %s.", f.company(companions[p]))
@@ -290,9 +292,9 @@ func (x *judgedRun) why(p Phenomenon, f *found) string {
 // left says what a right clock would show.
 func left(remaining time.Duration) string {
 	if remaining > 0 {
-		return timetext.Rounded(remaining)
+		return "the time left is " + timetext.Rounded(remaining)
 	}
-	return fmt.Sprintf("it expired %s earlier", timetext.Rounded(-remaining))
+	return fmt.Sprintf("the lease expired %s earlier", timetext.Rounded(-remaining))
 }
 
 // companions are what one more of a phenomenon is called.

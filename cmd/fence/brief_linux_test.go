@@ -128,7 +128,7 @@ func TestAdviceFitsAScreenAndKeepsItsLimits(t *testing.T) {
 		out, _ := p.Screen(Words("advise --target 1/year " + line)...)
 		first, _, _ := strings.Cut(out, "\n")
 		isCut := strings.Contains(out, " more line") || strings.Contains(out, " more row")
-		if !strings.HasSuffix(first, ".") || !strings.Contains(out, "Not counted: ") || isCut {
+		if !strings.HasSuffix(first, ".") || !strings.Contains(out, "Fence did not count ") || isCut {
 			t.Errorf("%s: got\n%s", line, out)
 		}
 	}

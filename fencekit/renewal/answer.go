@@ -27,8 +27,8 @@ func (a *Advice) verdict() string {
 	case a.Doubts == nil:
 		return a.verdictOnCounted()
 	case a.Options[0].Lost.Estimate == 0:
-		return "The recording cannot say whether the lease holds: part of it was not counted, and could change " +
-			"the answer."
+		return "The recording cannot say whether the lease holds. Part of the recording was not counted, " +
+			"and could change the answer."
 	}
 	return a.verdictOnCounted() + " It may be lost more often, since part of the recording was not counted."
 }
@@ -39,20 +39,20 @@ func (a *Advice) verdictOnCounted() string {
 	enough := lost.High <= cmp.Or(a.Target, 1) && !a.doubted()
 	switch {
 	case enough && a.today.outages.canStop && a.today.withOutages(unreachable).allLosses().estimate() > lost.Estimate:
-		return fmt.Sprintf("Whether the lease holds depends on the kind of outage. If %s, it is lost at most %s "+
-			"times a year (95 %%).", a.outageKind().condition(), Yearly(lost.High))
+		return fmt.Sprintf("Whether the lease holds depends on the kind of outage. If %s, "+
+			"it is lost at most %s times a year (95 %% confidence).", a.outageKind().condition(), Yearly(lost.High))
 	case lost.High == 0:
 		return "The lease holds for jobs of this length, as long as nothing pauses."
 	case lost.Estimate == 0 && a.doubted():
-		return "The recording cannot say whether the lease holds: nothing recorded would have ended the lease, " +
+		return "The recording cannot say whether the lease holds. No recorded fault would have ended the lease, " +
 			"but the recording may be incomplete."
 	case lost.Estimate == 0 && !enough:
-		return fmt.Sprintf("The recording cannot say whether the lease holds: it is too short. "+
-			"The lease survives every recorded fault. It could still be lost as often as %s (95 %% confidence).",
+		return fmt.Sprintf("The recording cannot say whether the lease holds, because the recording is too short. "+
+			"The lease survives every recorded fault. The lease could still be lost as often as %s (95 %% confidence).",
 			ratetext.Often(lost.High))
 	case lost.Estimate == 0:
-		return fmt.Sprintf("The lease holds for the causes that were considered: nothing recorded loses it, "+
-			"and it is lost at most %s (95 %%).", ratetext.Often(lost.High))
+		return fmt.Sprintf("The lease holds for the causes that were considered. It survives every recorded fault, "+
+			"and is lost at most %s (95 %% confidence).", ratetext.Often(lost.High))
 	}
 	var causes []string
 	for i, name := range []string{"pauses", "outages of the lock service", "job overruns"} {
@@ -69,18 +69,20 @@ func (a *Advice) verdictOnCounted() string {
 	case all.least.events >= 0.5 || all.exact >= 1: // a loss is likelier than none within the recordings, or within a year
 		text = "The lease does not hold"
 	}
-	text += ": it is lost to " + textutil.Join(causes, "and")
+	text += ". It is lost to " + textutil.Join(causes, "and")
 	switch least := a.Options[0].Least; {
 	case Yearly(least) != Yearly(lost.Estimate):
-		return fmt.Sprintf("%s, between %s and %s times a year, since the recording is not exact (95 %%: %s to %s).",
+		return fmt.Sprintf("%s between %s and %s times a year. The rate is a range because the recording has no "+
+			"exact durations. The 95 %% confidence interval is %s to %s times a year.",
 			text, Yearly(least), Yearly(lost.Estimate), Yearly(lost.Low), Yearly(lost.High))
 	case Yearly(lost.Low) == Yearly(lost.High):
-		return fmt.Sprintf("%s, about %s.", text, ratetext.Often(lost.Estimate))
+		return fmt.Sprintf("%s about %s.", text, ratetext.Often(lost.Estimate))
 	case all.most.events < 0.5 && all.exact < 1:
-		return fmt.Sprintf("%s, perhaps %s, and possibly as often as %s (95 %%).", text,
+		return fmt.Sprintf("%s perhaps %s. The lease could be lost as often as %s (95 %% confidence).", text,
 			ratetext.Often(lost.Estimate), ratetext.Often(lost.High))
 	}
-	return fmt.Sprintf("%s, about %s (95 %%: %s to %s a year).", text, ratetext.Often(lost.Estimate),
+	return fmt.Sprintf("%s about %s. The 95 %% confidence interval is %s to %s times a year.",
+		text, ratetext.Often(lost.Estimate),
 		Yearly(lost.Low), Yearly(lost.High))
 }
 
@@ -92,8 +94,8 @@ func aboutStepDowns(o Option) string {
 	if !math.IsNaN(o.Without) {
 		without = fmt.Sprintf("for %s %s a year", about, ratetext.Years(o.Without/Year.Seconds()))
 	}
-	return fmt.Sprintf("The leader steps down %s %s (95 %%: %s to %s a year), which leaves no leader %s. "+
-		"A fence does not help with step-downs.",
+	return fmt.Sprintf("The leader steps down %s %s. The 95 %% confidence interval is %s to %s times a year. "+
+		"These step-downs leave no leader %s. A fence does not help with step-downs.",
 		about, ratetext.Often(o.StepDowns.Estimate), Yearly(o.StepDowns.Low), Yearly(o.StepDowns.High), without)
 }
 
@@ -117,7 +119,7 @@ func (a *Advice) notCounted() string {
 		all = append(all, "pauses during a renewal request")
 	}
 	all = append(all, "clock steps", "and a network that cuts off only the leader")
-	return "Not counted: " + strings.Join(all, ", ") + "."
+	return "Fence did not count " + strings.Join(all, ", ") + "."
 }
 
 func (a *Advice) notConsidered() string {
@@ -147,7 +149,7 @@ func (a *Advice) assumedOutages() string {
 			Span(a.Lease.Section) + ", give --section."
 	}
 	other := a.outageKind().opposite()
-	result := "nothing recorded loses the lease"
+	result := "no recorded fault ends the lease"
 	if lost := a.today.withOutages(other).allLosses().estimate(); lost > 0 {
 		result = "the lease is lost about " + ratetext.Often(lost)
 	}
@@ -237,8 +239,7 @@ func (a *Advice) unproven() string {
 	if !a.tooShort() {
 		return survived + ". The recording may be incomplete, so it cannot show that they meet the target."
 	}
-	return fmt.Sprintf("%s. But the recording %s. "+
-		"To confirm your target, you need %s with no lost lease.",
+	return fmt.Sprintf("%s. But the recording %s. To confirm your target, record %s without a lost lease.",
 		survived, recorded, ratetext.Years(3/a.Target))
 }
 
@@ -250,7 +251,7 @@ func (a *Advice) whyNoSettings() string {
 		return "No settings survive the histogram's +Inf bucket, which has no upper limit. " +
 			"Record with larger buckets, or use a log."
 	}
-	text := "No valid settings meet the target, up to " + a.Lease.rules().leaseLimit()
+	text := "No valid settings meet the target. Fence searched up to " + a.Lease.rules().leaseLimit()
 	if a.Lease.MaxSection > 0 {
 		text += " and a max.poll.interval.ms of " + inMillis(a.Lease.rules().longestSection())
 	}
@@ -275,7 +276,7 @@ func (l *Lease) price(current *Lease, takeover, currentTakeover time.Duration) s
 	}
 	spare := l.Lasts - l.worksCutOff()
 	if l.Deadline > 0 && (current.overlaps() || spare < current.Lasts-current.worksCutOff()) {
-		text += fmt.Sprintf(". A leader that is cut off stops %s before its lease ends", Span(spare))
+		text += fmt.Sprintf(". A disconnected leader stops %s before its lease ends", Span(spare))
 	}
 	if l.Lasts < current.Lasts {
 		return text + ". Keep your longer lease unless you can rule out the causes that are not counted."
@@ -328,17 +329,17 @@ func (a *Advice) withoutLongPauses() string {
 	years, more := 1/a.today.losses(&a.today.pauses).heaviest/3, ""
 	switch {
 	case years < 30./365:
-		more = " To show that stale writes happen less than once a month, record 3 months without such a pause. " +
-			"To show that they happen less than once a year, record 3 years."
+		more = " If you record 3 months without such a pause, you can expect stale writes less than once a month. " +
+			"After 3 years without one, you can expect them less than once a year."
 	case years < 1:
-		more = " If you record 3 years and still see no such pause, that bound falls to once a year."
+		more = " If you record 3 years and still see no such pause, you can expect stale writes at most once a year."
 	}
 	opening := "This recording cannot show whether a lease of " + Seconds(a.Lease.Lasts) + " needs a fence"
 	if years >= 1/cmp.Or(a.Target, 1) && !a.doubted() {
 		opening = "You need no fence for the pauses that were recorded"
 	}
-	return fmt.Sprintf("%s. No pause reached %s in %s. "+
-		"Stale writes could still happen as often as every %s.%s",
+	return fmt.Sprintf("%s. No pause reached %s in the %s recorded. Stale writes could still happen as often as "+
+		"every %s.%s",
 		opening, Span(a.today.pauses.both.least()), Span(a.Over), ratetext.Years(years), more)
 }
 

@@ -26,7 +26,7 @@ func ExampleAdvise() {
 	}
 	fmt.Println(a.Sentence())
 	// Output:
-	// 4 pauses in 90 days, the longest 22 s. The lease is at risk from pauses of 13 s or longer. The recording has 2 such pauses, and all estimates are based on them.
+	// The recording shows 4 pauses in 90 days. The longest took 22 s. The lease is at risk from pauses of 13 s or longer. The recording has 2 such pauses, and all estimates are based on them.
 	// as it is                     5.5 times a year (0.48 to 24)
 	// look before each write       0.22 times a year (0.019 to 0.97)
 	// look, with a margin of 5 s   0.22 times a year (0.019 to 0.97)

@@ -165,7 +165,7 @@ func TestAdviceWithoutALongPause(t *testing.T) {
 func TestAdviceWithoutAnyPause(t *testing.T) {
 	testenv.Slow(t)
 	a, err := Advise(ask(preset(t, "kubernetes"), dist.Recording{Name: "a.log", Recorded: 90 * 24 * time.Hour}))
-	const summary = "No pause in 90 days. The lease is at risk from pauses of 13 s or longer."
+	const summary = "The recording shows no pause in 90 days. The lease is at risk from pauses of 13 s or longer."
 	if err != nil || !strings.HasPrefix(a.Summary(), summary) {
 		t.Fatalf("got %v, %v", a, err)
 	}
@@ -173,7 +173,8 @@ func TestAdviceWithoutAnyPause(t *testing.T) {
 		t.Error(err)
 	}
 	for days, want := range map[time.Duration]string{
-		90:      "every 30 days. If you record 3 years and still see no such pause, that bound falls to once a year.",
+		90: "every 30 days. If you record 3 years and still see no such pause, " +
+			"you can expect stale writes at most once a year.",
 		4 * 365: "every 16 months.",
 	} {
 		a, err := Advise(ask(preset(t, "kubernetes"), dist.Recording{Recorded: days * 24 * time.Hour}))

@@ -22,7 +22,8 @@ var outageKinds = []outageKind{stalled, unreachable, restarting}
 
 func (k outageKind) check(f *faults) {
 	f.add(!slices.Contains(outageKinds, k),
-		"outage-kind = %q: must be hold (requests wait), lose (they fail at once) or failover", string(k))
+		"outage-kind = %q: must be hold (requests wait), lose (requests fail) or failover (the service restarts)",
+		string(k))
 }
 
 // condition describes the kind, as in "outages in which requests wait".

@@ -78,7 +78,7 @@ func TestStretchesAndIncidents(t *testing.T) {
 		a.Options[4].Takeovers != 1 || a.Deciding != 1 {
 		t.Errorf("got %+v", a.Options)
 	}
-	says(t, a.Summary(), "the longest 25 s. Of these, 12 came in a row", "single fault of 5 min")
+	says(t, a.Summary(), "The longest took 25 s. At one point, 12 pauses came in a row", "single fault of 5 min")
 }
 
 // Step-downs of kube-scheduler 1.34.3 and of Patroni 3.0.2 while etcd was frozen. Give or take 0.2 s, no count is among the rarest
@@ -118,7 +118,7 @@ func TestTimeWithoutALeader(t *testing.T) {
 			t.Errorf("%s: stale writes were not looked at, and must have no figure", c.name)
 		}
 		says(t, strings.Join(a.Answer(), "\n"), "lost to outages", "A fence does not help",
-			"Not counted: pauses (--pauses)")
+			"Fence did not count pauses (--pauses)")
 	}
 }
 
@@ -169,7 +169,7 @@ func TestLongWork(t *testing.T) {
 	if o := a.Options[0]; o.Takeovers != 8 || o.Lost.High < 28 || a.Proposed.Lasts != 2*time.Hour+second {
 		t.Errorf("got %+v and %v", o, a.Proposed)
 	}
-	says(t, strings.Join(append(a.Answer(), a.Proposed.Settings()...), "\n"), "2 of them exceeded the lease",
+	says(t, strings.Join(append(a.Answer(), a.Proposed.Settings()...), "\n"), "Of these jobs, 2 exceeded the lease",
 		"'visibility_timeout': 7201")
 }
 
@@ -186,12 +186,13 @@ func TestRanges(t *testing.T) {
 		t.Errorf("got %+v and %v", o, a.Proposed)
 	}
 	says(t, strings.Join(a.Answer(), "\n")+proposal+a.Sentence(), "may not hold", "between 0 and 4 times a year",
-		"4 of them in the bucket +Inf: above 8 s, and unbounded", "No settings survive", "You may need a fence")
+		"4 fell into the histogram's bucket +Inf, which starts at 8 s and has no upper limit", "No settings survive",
+		"You may need a fence")
 	if _, err := a.ByLength(); err != nil {
 		t.Error(err)
 	}
 	a = advise(t, Question{Lease: l, Stops: buckets(recordings.Stop{Most: 24 * second, Count: 1, Thread: "elector"})})
-	says(t, strings.Join(a.Answer(), "\n"), "may not hold", "The thread elector alone stalled for 24 s")
+	says(t, strings.Join(a.Answer(), "\n"), "may not hold", "The thread \"elector\" alone stalled for 24 s")
 }
 
 // One pause that only just can lose the lease makes no answer surer than none does.
@@ -199,7 +200,7 @@ func TestNoSentenceIsSurerThanItsInterval(t *testing.T) {
 	s := year(0, 14*second)
 	s[0].Over = 90 * 24 * time.Hour
 	a := advise(t, Question{Lease: preset(t, "kubernetes"), Stops: s})
-	says(t, a.Answer()[0]+a.Sentence(), "may not hold", "possibly as often as 15 times a year",
+	says(t, a.Answer()[0]+a.Sentence(), "may not hold", "could be lost as often as 15 times a year",
 		"they happen every 24 days",
 		"every 380 years")
 }
@@ -240,7 +241,7 @@ func TestProposalIsTheShortest(t *testing.T) {
 func TestProposalFromAShortRecording(t *testing.T) {
 	testenv.Slow(t)
 	const unproven = " survive every recorded pause. But the recording covers only 12 months. " +
-		"To confirm your target, you need 6 years with no lost lease.\n"
+		"To confirm your target, record 6 years without a lost lease.\n"
 	for pause, want := range map[time.Duration]string{second: "Your current settings" + unproven + "--leader-elect-lease-duration=15s",
 		31 * second: "The proposed settings" + unproven +
 			"--leader-elect-lease-duration=33s\n--leader-elect-renew-deadline=22s"} {
@@ -297,7 +298,7 @@ func TestSystemsObeyTheirRules(t *testing.T) {
 		want   string // the error, or the settings in force and the warnings
 	}{
 		{"kubernetes", func(l *Lease) { l.Lasts, l.Deadline, l.Retry = 2900*ms, 2200*ms, 500*ms },
-			"the other replicas wait only 2 s"},
+			"The other replicas wait only 2 s"},
 		{"kubernetes", func(l *Lease) { l.Lasts = 15900 * ms },
 			"lease 15 s, deadline 10 s, retry 2 s, 3 replicas A lease of 15.9 s counts as 15 s"},
 		{"kubernetes", func(l *Lease) { l.Deadline, l.Retry = 14*second, 5*second },

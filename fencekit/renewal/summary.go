@@ -88,21 +88,22 @@ func (a *Advice) summaries() (all []string) {
 // about says how many stops there were, and how long.
 func (s *summary) about(noun, in string) string {
 	if s.stops == 0 {
-		return fmt.Sprintf("No %s %s %s.", noun, in, Span(s.over))
+		return fmt.Sprintf("The recording shows no %s %s %s.", noun, in, Span(s.over))
 	}
-	text := fmt.Sprintf("%s %s %s, ", frame.Counted(s.stops, noun), in, Span(s.over))
+	text := fmt.Sprintf("The recording shows %s %s %s. ", frame.Counted(s.stops, noun), in, Span(s.over))
 	switch {
 	case s.unbounded > 0:
-		text += fmt.Sprintf("%s of them in the bucket +Inf: above %s, and unbounded.", frame.Grouped(s.unbounded), Span(s.top.Least))
+		text += fmt.Sprintf("Of these, %s fell into the histogram's bucket +Inf, "+
+			"which starts at %s and has no upper limit.", frame.Grouped(s.unbounded), Span(s.top.Least))
 	case isRange(s.top):
-		text += fmt.Sprintf("the longest between %s and %s.", Span(s.top.Least), Span(s.top.Most))
+		text += fmt.Sprintf("The longest took between %s and %s.", Span(s.top.Least), Span(s.top.Most))
 	default:
-		text += fmt.Sprintf("the longest %s.", Span(s.top.Most))
+		text += fmt.Sprintf("The longest took %s.", Span(s.top.Most))
 	}
 	if s.longest.stops > 1 && s.longest.lasts/11*10 > max(s.top.Most, s.stall.Most) {
-		text += fmt.Sprintf(" Of these, %s came in a row, with no time between them to renew the lease. "+
-			"They count as a single fault of %s.",
-			frame.Grouped(int64(s.longest.stops)), Span(s.longest.lasts))
+		text += fmt.Sprintf(" At one point, %s came in a row, with no time between them to renew the lease. "+
+			"That series counts as a single fault of %s.",
+			frame.Counted(s.longest.stops, noun), Span(s.longest.lasts))
 	}
 	return text
 }
@@ -110,7 +111,7 @@ func (s *summary) about(noun, in string) string {
 // threshold says from which length on a cause loses the lease, and how many incidents had it.
 func (t *trial) threshold(c *cause, noun string, any bool) string {
 	if len(c.lost) == 0 {
-		return fmt.Sprintf(" These %s add no loss.", noun)
+		return fmt.Sprintf(" These %s cause no further loss of the lease.", noun)
 	}
 	text := fmt.Sprintf(" The lease is at risk from %s of %s or longer", noun, Span(c.lost.least()))
 	if c.lost.least() == 1 {
@@ -123,11 +124,11 @@ func (t *trial) threshold(c *cause, noun string, any bool) string {
 	case n == 0 && !any:
 		return text + "."
 	case n == 0 && c.inDoubt:
-		return text + ". None was counted."
+		return text + ". Nothing that long was counted."
 	case n == 0:
-		return text + ". None was recorded."
+		return text + ". Nothing that long was recorded."
 	case c != &t.pauses && t.pauses.records != nil:
-		return text + ". The recording has " + frame.Grouped(int64(n)) + "."
+		return text + ". The recording has " + frame.Grouped(int64(n)) + " of at least that length."
 	case n == 1:
 		return text + ". One recorded value is that long, and all estimates are based on it."
 	default:
@@ -144,7 +145,8 @@ func (a *Advice) aboutPauses() string {
 			Span(both))
 	}
 	if s.stall.Most >= t.pauses.lost.least() {
-		text += fmt.Sprintf(" The thread %s alone stalled for %s: that can lose the lease if renewals need this thread.",
+		text += fmt.Sprintf(" The thread \"%s\" alone stalled for %s. Such a stall can lose the lease if renewals "+
+			"need this thread.",
 			display.Line(s.stall.Thread), Span(s.stall.Most))
 	}
 	return text + s.but()
@@ -153,10 +155,10 @@ func (a *Advice) aboutPauses() string {
 func (a *Advice) aboutOutages() string {
 	t, text := a.today, a.outages.about("outage", "in")
 	if t.Retry == 0 {
-		return text + " They do not end a lease that is never renewed, but nobody gets the lock meanwhile."
+		return text + " Outages do not end a lease that is never renewed, but nobody can get the lock during one."
 	}
 	if a.outages.copies > 1 {
-		text = fmt.Sprintf("Over %d servers: %s", a.outages.copies, text)
+		text = fmt.Sprintf("Outages were recorded on %d servers. %s", a.outages.copies, text)
 	}
 	return text + t.threshold(&t.outages, "outages", a.outages.stops > 0) + a.outages.but()
 }
@@ -180,7 +182,7 @@ func (a *Advice) aboutWork() string {
 	}
 	text := t.tooLong(limit, name)
 	if taken := t.late(&t.work, t.work.both, always); taken.estimate() < 0.9*t.losses(&t.work).estimate() {
-		text += fmt.Sprintf(" Some of those end before another replica tries for the lock. "+
+		text += fmt.Sprintf(" Some of those jobs end before another replica tries for the lock. "+
 			"Replicas are assumed to try every %s.", Span(t.Look.Mean()))
 	}
 	return text
@@ -194,7 +196,8 @@ func (t *trial) tooLong(limit time.Duration, name string) string {
 			about = t.work.about("job", "that took")
 		}
 		longer := sliceutil.Count(r.Durations, func(d time.Duration) bool { return d >= limit })
-		return fmt.Sprintf("%s %s of them exceeded %s, %s.", about, frame.Grouped(int64(longer)), name, Span(limit))
+		return fmt.Sprintf("%s Of these jobs, %s exceeded %s (%s).",
+			about, frame.Grouped(int64(longer)), name, Span(limit))
 	}
 	share := 1.0
 	if !t.Work.IsZero() {
@@ -202,15 +205,15 @@ func (t *trial) tooLong(limit time.Duration, name string) string {
 	}
 	switch {
 	case share == 0:
-		return fmt.Sprintf("No job is longer than %s, %s.", name, Seconds(limit))
+		return fmt.Sprintf("No job is longer than %s (%s).", name, Seconds(limit))
 	case share == 1:
-		return fmt.Sprintf("Every job outlasts %s, %s.", name, Seconds(limit))
+		return fmt.Sprintf("Every job outlasts %s (%s).", name, Seconds(limit))
 	case share < 1e-9:
-		return fmt.Sprintf("Hardly any job is longer than %s, %s.", name, Seconds(limit))
+		return fmt.Sprintf("Hardly any job is longer than %s (%s).", name, Seconds(limit))
 	case share < 0.01:
-		return fmt.Sprintf("One job in %s is longer than %s, %s.", Yearly(1/share), name, Seconds(limit))
+		return fmt.Sprintf("One job in %s is longer than %s (%s).", Yearly(1/share), name, Seconds(limit))
 	}
-	return fmt.Sprintf("%s %% of all jobs are longer than %s, %s.", Yearly(100*share), name, Seconds(limit))
+	return fmt.Sprintf("%s %% of all jobs are longer than %s (%s).", Yearly(100*share), name, Seconds(limit))
 }
 
 // remarks says what was assumed of the recordings, beyond what their readers say.

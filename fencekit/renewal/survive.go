@@ -134,7 +134,8 @@ func (f Fault) validate(l *Lease) error {
 	errs.add(min(f.Pause, f.Outage) < 0 || isEmpty || max(f.Pause, f.Outage) > longest,
 		"a pause or an outage must last more than 0s and at most %.0fh", longest.Hours())
 	errs.add(l.Work.Mean() != l.Work.Max() || len(l.Work.Recordings()) > 0,
-		"section = %v: with a single pause or outage, must be one duration: that of your longest job", l.Work)
+		"section = %v: must be one duration when you ask about a single pause or outage; "+
+			"give the length of your longest job", l.Work)
 	f.kinds()[0].check(&errs)
 	return errors.Join(errs...)
 }

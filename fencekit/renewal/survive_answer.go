@@ -91,10 +91,10 @@ func (s *Survival) lateRetry() string {
 func (s *Survival) circumstances() string {
 	switch l := &s.Lease; {
 	case !s.Survives && s.survives(l, stalled):
-		return paragraph("That happens if requests fail (are refused), but not if they wait (hang).",
+		return paragraph("The lease is lost if requests fail at once, but not if they wait for an answer.",
 			l.rules().outageNote)
 	case l.Deadline > 0 && !s.survivesPause(l) && s.fault.Pause < l.outlives(l.worstMoment()):
-		return "That happens only if the pause begins during a renewal request."
+		return "The lease is lost only if the pause begins during a renewal request."
 	case !s.survivesOutage(l, s.fault.kinds()...):
 		return l.rules().outageNote
 	}
@@ -113,7 +113,7 @@ func (s *Survival) proposal() string {
 			Span(s.defaults.typicalTakeover()) + " instead of " + Span(s.Lease.typicalTakeover()) +
 			". A longer lease survives longer pauses and outages."
 	case s.isHarmless() && s.repeatsJob():
-		return "Fence does not model those retries, so its limit for outages is 0 s. A short one may do no harm."
+		return "Fence does not model those retries, so it counts every outage as a risk. A short outage may do no harm."
 	case s.isHarmless():
 		return "Nobody can acquire or release the lock during the outage."
 	case s.Proposed != nil && s.Survives:
@@ -123,7 +123,7 @@ func (s *Survival) proposal() string {
 	case s.Proposed != nil && s.Proposed.Lasts == s.Lease.Lasts:
 		return "The lease itself is long enough. These settings survive " + fault + ":"
 	case s.Proposed != nil:
-		return "Raise your settings to at least these to survive " + fault + ":"
+		return "You need at least the following settings to survive " + fault + ":"
 	case s.Survives && (s.condition(&s.Lease) != "" || s.repeatsJob()):
 		return "No settings are proposed, because this risk is outside the model."
 	case s.Survives && s.retriesTooLate(&s.Lease):
@@ -137,7 +137,7 @@ func (s *Survival) proposal() string {
 		return "No lease is long enough, because " + s.Lease.rules().keepAlive.name + " does not repeat a failed " +
 			"extension. To find a lease that covers the whole job, give --section."
 	}
-	return "No settings survive that, up to " + s.Lease.rules().leaseLimit() + "."
+	return "No settings survive that. Fence searched up to " + s.Lease.rules().leaseLimit() + "."
 }
 
 // alternative suggests renewal for a job that outlasts a lease which is never renewed.
@@ -160,7 +160,7 @@ func (l *Lease) assumedOptions() string {
 	other := *l
 	other.ClientOption = l.behavior().Option
 	if other.overlaps() && !l.overlaps() {
-		return "With ReleaseOnCancel, these settings allow two leaders. If your program sets it, " +
+		return "If your code sets ReleaseOnCancel, these settings allow two leaders at once. In that case, " +
 			"run advise with --client-option " + other.ClientOption + "."
 	}
 	return l.behavior().Assumes
@@ -175,13 +175,13 @@ func (s *Survival) notes() []string {
 	if p := s.Proposed; p != nil {
 		all = []string{p.instructions(), p.price(l, p.typicalTakeover(), l.typicalTakeover())}
 		if condition := s.condition(p); condition != "" {
-			all = append(all, "They work only if "+condition+".")
+			all = append(all, "These settings work only if "+condition+".")
 		}
 		if s.retriesTooLate(p) && s.fault.Outage+p.Retry > p.Deadline { // a tie is only a lack of headroom
 			all = append(all, s.lateRetry())
 		}
 		if !s.Survives && l.reserve() == 0 {
-			all = append(all, "The proposal has no headroom, so ask about the longest fault you expect.")
+			all = append(all, "These settings leave no headroom, so give advise the longest fault you expect.")
 		}
 	}
 	assumed := []string{l.client()}

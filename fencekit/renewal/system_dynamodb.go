@@ -14,7 +14,7 @@ func dynamoDB() *system {
 				"main/java/com/amazonaws/" +
 				"services/dynamodbv2/AmazonDynamoDBLockClientOptions.java",
 			Note: "Unless the program calls isExpired or sets a session monitor, it keeps working after a loss. " +
-				"--section is how long the lock is held; the preset's 10 s is only an example.",
+				"Use --section to say how long the lock is held. The preset's 10 s is only an example.",
 			Token: "The lock provides no fencing token: its record version number is random." + ownToken,
 		},
 		behavior: lockspec.Behavior{
@@ -22,7 +22,7 @@ func dynamoDB() *system {
 			Loss:    lockspec.Loss{Patience: wholeLease, DropsExpired: true}, // sendHeartbeat tests isExpired
 			Assumes: "holdLockOnServiceUnavailable is assumed to be off, and the SDK's own retries are not counted.",
 			// By default acquireLock gives up after the lease plus 1 s, and its next call times the record anew.
-			TakeoverIf: "the waiters set a long additionalTimeToWaitForLock; by default it can take one lease longer",
+			TakeoverIf: "the waiters set a long additionalTimeToWaitForLock; otherwise, add up to one lease",
 		},
 		destination: "Call these on the builder of AmazonDynamoDBLockClientOptions.",
 		describes:   isRenewed,

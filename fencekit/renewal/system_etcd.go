@@ -14,8 +14,8 @@ func etcd() *system {
 			Lease: Lease{Lasts: 60 * second, Retry: 20 * second, Look: every("500ms"), Served: true},
 			Source: github + "etcd-io/etcd/blob/0d6f42a41ee6bdc4f268edc035922ea981d9e99f/client/v3/concurrency/" +
 				"session.go",
-			Note: "The client renews after a third of the TTL. Your program must stop its work when " +
-				"Session.Done() fires.",
+			Note: "The client renews the lease after a third of its time to live (TTL). " +
+				"Your program must stop its work when Session.Done() fires.",
 			Token: "Use the create revision of the lock's key as the fencing token: it rises with each holder.",
 		},
 		behavior: lockspec.Behavior{

@@ -16,9 +16,10 @@ func kafka() *system {
 			Source: github + "apache/kafka/blob/0025adef0001fec3522a0e6ee12dc1601fc8eb4f/clients/src/main/java/org/" +
 				"apache/kafka/clients/consumer/" +
 				"ConsumerConfig.java",
-			Note: "With group.protocol=consumer the brokers set session and heartbeat. " +
-				"--section is how long a batch takes; the preset's 10 s is only an example.",
-			Token: "The group's generation fences only offset commits. Send it as the fencing token with other writes.",
+			Note: "With group.protocol=consumer, the brokers set the session timeout and the heartbeat interval. " +
+				"Use --section to say how long a batch takes. The preset's 10 s is only an example.",
+			Token: "Kafka checks the group's generation only on offset commits. " +
+				"Send it as the fencing token with other writes.",
 		},
 		behavior: lockspec.Behavior{
 			Version: "Kafka's Java client of October 2024",
@@ -55,8 +56,8 @@ func kafka() *system {
 		shortest: func(l *Lease) time.Duration { return max(6*time.Second, 3*l.Retry) },
 		grant: func(l *Lease, changed *lines) {
 			if brokersRefuse(l) {
-				changed.add("By default the brokers refuse a session of %v: group.min.session.timeout.ms is 6 s, "+
-					"group.max.session.timeout.ms 30 min.", l.Lasts)
+				changed.add("By default the brokers refuse a session of %v. They allow 6 s "+
+					"(group.min.session.timeout.ms) to 30 min (group.max.session.timeout.ms).", l.Lasts)
 			}
 		},
 		paste: func(l *Lease) []string {

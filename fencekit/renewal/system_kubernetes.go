@@ -18,8 +18,9 @@ func kubernetes() *system {
 		Name: "kubernetes", Title: "Kubernetes, client-go",
 		Lease:  Lease{Lasts: 15 * second, Deadline: 10 * second, Retry: 2 * second, Seen: true},
 		Source: github + "kubernetes/client-go/blob/v0.34.1/tools/leaderelection/leaderelection.go",
-		Note:   "After a pause, client-go lets the old leader keep working for up to renewDeadline.",
-		Token:  noLeaseToken,
+		Note: "After a pause, client-go lets the old leader keep working for as long as the renewal deadline " +
+			"(renewDeadline).",
+		Token: noLeaseToken,
 	}
 	s.behavior.Measured = true
 	return s
@@ -47,8 +48,8 @@ func clientGo(format string, write func(time.Duration) string, destination strin
 		describes:   func(l *Lease) bool { return l.Deadline > 0 && l.Retry > 0 }, // NewLeaderElector refuses 0
 		refuse: func(l *Lease, f *faults) {
 			counted := l.Lasts.Truncate(time.Second)
-			f.add(counted < l.Deadline, "lease = %v: rounded down to whole seconds, it is below deadline = %v: "+
-				"the other replicas wait only %s, so one of them leads before the holder stops",
+			f.add(counted < l.Deadline, "lease = %v: is below deadline = %v when rounded down to whole seconds. "+
+				"The other replicas wait only %s, so one of them leads before the holder stops",
 				l.Lasts, l.Deadline, Seconds(counted))
 		},
 		grant: func(l *Lease, changed *lines) {

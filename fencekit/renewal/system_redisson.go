@@ -15,7 +15,7 @@ func redisson() *system {
 			Source: github + "redisson/redisson/blob/01919c7bbcbb01129777457de6e313423933f963/redisson/src/main/" +
 				"java/org/redisson/config/Config.java",
 			Note: "If the lock is lost, the watchdog stops renewing it, but your code keeps running. " +
-				"--section is how long the lock is held; the preset's 10 s is only an example.",
+				"Use --section to say how long the lock is held. The preset's 10 s is only an example.",
 			Token: "RLock provides no fencing token. RFencedLock does, from 3.19 on, " +
 				"unless Redis loses its counter in a failover.",
 		},
@@ -38,7 +38,7 @@ func redisson() *system {
 			}
 			return "", 0
 		},
-		unseen: "A Redis failover can also lose the lock, and before Redisson 3.44 so can one failed renewal. " +
+		unseen: "A Redis failover can also lose the lock. Before Redisson 3.44, one failed renewal can lose it. " +
 			"A lock with a leaseTime is never renewed. Protect writes with a fence.",
 	}
 }

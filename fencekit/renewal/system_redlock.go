@@ -15,8 +15,8 @@ func redlock() *system {
 			Name: "redlock", Title: "Redlock, redsync",
 			Lease:  Lease{Lasts: 8 * second, Section: 2 * second, Look: every("uniform(50ms,250ms)"), Redlock: true},
 			Source: github + "go-redsync/redsync/blob/01d5d90fdc6530128c4996881050e40e972b70ae/redsync.go",
-			Note: "Nothing is renewed unless the program extends the lock. --section is how long the lock is held; " +
-				"the preset's 2 s is only an example.",
+			Note: "Nothing is renewed unless the program extends the lock. Use --section to say how long the lock " +
+				"is held. The preset's 2 s is only an example.",
 			Token: noToken,
 		},
 		behavior: lockspec.Behavior{

@@ -15,9 +15,9 @@ func shedLock() *system {
 			Name: "shedlock", Title: "ShedLock",
 			Lease:  Lease{Lasts: 600 * second, Section: 120 * second, Look: every("1m")},
 			Source: github + "lukas-krecan/ShedLock/blob/00bc847746081aa9556666eaec262fb502baebfa/README.md",
-			Note: "lockAtMostFor has no default; 10 min is the example in its README. --section is how long the " +
-				"task takes; the preset's 2 min is only an example. For KeepAliveLockProvider, " +
-				"set --retry to half of --lease, which must be at least 30 s.",
+			Note: "ShedLock has no default for lockAtMostFor, so the preset uses 10 min, as ShedLock's README " +
+				"does. Use --section to say how long the task takes. The preset's 2 min is only an example. " +
+				"For KeepAliveLockProvider, set --retry to half of --lease, which must be at least 30 s.",
 			Token: noToken,
 		},
 		behavior: lockspec.Behavior{

@@ -17,9 +17,10 @@ func zooKeeper() *system {
 			Source: github + "apache/curator/blob/009bfc46dbe055334feec5fefced88e5c44225e8/curator-framework/src/" +
 				"main/java/org/apache/curator/" +
 				"framework/CuratorFrameworkFactory.java",
-			Note: "Curator asks for a session of 60 s; a server with a tick of 2 s grants 40 s (maxSessionTimeout). " +
-				"To stop work when the lock is lost, add a ConnectionStateListener; without one, set --section. " +
-				"An expiry check must track the lease's age itself, because isAcquiredInThisProcess() stays true.",
+			Note: "Curator asks for a session of 60 s. A server with a tickTime of 2 s grants only 40 s, its " +
+				"maxSessionTimeout. To stop work when the lock is lost, add a ConnectionStateListener. If you have " +
+				"no listener, give the length of your job with --section. An expiry check must track the lease's " +
+				"age itself, because isAcquiredInThisProcess() stays true.",
 			Token: "Use the czxid of the lock's node as the fencing token: it rises with each holder.",
 		},
 		behavior: lockspec.Behavior{
@@ -34,13 +35,13 @@ func zooKeeper() *system {
 			Waiting:  lockspec.Queued,
 			Service:  lockspec.Service{RestartsLeases: true},
 			Measured: true,
-			Assumes: "The holder stops at SUSPENDED and goes on at RECONNECTED; that does not count as a lost lease. " +
-				"For a client that knows several servers, use the client option several-addresses.",
+			Assumes: "A holder that is SUSPENDED waits until it is RECONNECTED. That does not count as a lost " +
+				"lease. For a client that knows several servers, use the client option several-addresses.",
 			Option: "several-addresses",
 			Apply: func(b *lockspec.Behavior) {
 				b.Reconnect = lockspec.Range{Min: b.Reconnect.Min - second, Max: b.Reconnect.Max - second}
-				b.Assumes = "The holder stops at SUSPENDED and goes on at RECONNECTED; that does not count as a " +
-					"lost lease."
+				b.Assumes = "A holder that is SUSPENDED waits until it is RECONNECTED. " +
+					"That does not count as a lost lease."
 			},
 		},
 		renewals: 3, longest: longestSession,
@@ -54,7 +55,7 @@ func zooKeeper() *system {
 		shortest: func(*Lease) time.Duration { return 4 * time.Second },
 		unseen: "By default, LeaderLatch and LeaderSelector give up at any disconnect, whatever the timeout. " +
 			"SessionConnectionStateErrorPolicy prevents that. Use the timeout that the client logs as negotiated. " +
-			"A stall can begin two thirds of it before a disconnect is logged, so count that time too.",
+			"A disconnect may be logged two thirds of a timeout late, so add that time to the fault.",
 		requires: func(l *Lease) (string, time.Duration) {
 			switch {
 			case l.Lasts > longestCuratorSession:

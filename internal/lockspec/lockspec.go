@@ -125,7 +125,10 @@ func (b *Behavior) Basis() string {
 	if b.Version == "" {
 		return ""
 	}
-	return "The preset models " + b.Version + ", and was " + b.Evidence() + "."
+	if b.Measured {
+		return "The preset models " + b.Version + ", and was tested against the real system."
+	}
+	return "The preset models " + b.Version + ". It is " + b.Evidence() + "."
 }
 
 // With returns the behavior with a client option. It ignores an option that the system does not have.

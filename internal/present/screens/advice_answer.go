@@ -60,7 +60,7 @@ func lossAnswer(p *renewal.Preset, a *renewal.Advice) (answer, doubt string) {
 		doubt = sentence("The recording has no exact durations, so the rate may be %s to %s a year.",
 			renewal.Yearly(now.Lost.Low), renewal.Yearly(now.Lost.High))
 	case now.Lost.High > 5*now.Lost.Estimate, now.Lost.Estimate <= limit && now.Lost.High > limit:
-		doubt = "The estimate is rough: the lease may be lost " + ratetext.Often(now.Lost.High) + "."
+		doubt = "The estimate is rough: the lease may be lost up to " + ratetext.Often(now.Lost.High) + "."
 	}
 	target := ""
 	if a.Target > 0 {
@@ -83,7 +83,7 @@ func noLossAnswer(a *renewal.Advice) (answer, doubt string) {
 	switch {
 	case a.Doubts != nil || recordingDoubts(a) != nil:
 		return "The recording cannot show whether " + lease + " holds.",
-			"Nothing that was counted loses the lease, but the recording may be incomplete."
+			"The lease survives every counted fault, but the recording may be incomplete."
 	case high == 0:
 		return textutil.Capitalize(lease) + " is long enough for the work, if the holder never pauses.", ""
 	}
@@ -92,7 +92,7 @@ func noLossAnswer(a *renewal.Advice) (answer, doubt string) {
 	switch {
 	case !a.Lease.Work.IsZero():
 	case hasPauses && a.Outages == nil:
-		what, short = "No recorded pause", "has only "+renewal.Span(a.Over)
+		what, short = "No recorded pause", "covers only "+renewal.Span(a.Over)
 	case !hasPauses:
 		what = "No recorded outage"
 	}

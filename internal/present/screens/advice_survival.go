@@ -81,8 +81,9 @@ func SurvivalInFull(p *renewal.Preset, s *renewal.Survival, f frame.Frame, forma
 	t := &document.Table{Labels: 1, Command: command,
 		Caption: "Current settings: " + p.Title + ", " + s.Lease.Phrase() + ".",
 		Notes:   slices.Concat(s.Notes, []string{PresetNote(p)}),
-		Legend: "The lease survives pauses and outages shorter than those in the table. In an outage, requests " +
-			"either wait (hang until it ends) or fail (are refused at once). The takeover time is a median."}
+		Legend: "The lease survives pauses and outages shorter than those in the table. The table shows two kinds " +
+			"of outage. In one, requests wait until the outage ends. In the other, they fail at once. " +
+			"The takeover time is a median."}
 	t.Head, t.Rows = survivalCells(f)
 	t.Head = sliceutil.Map(t.Head, func(text string) string { return strings.ReplaceAll(text, "\n", " ") })
 	opening := slices.Concat([]string{s.Answer}, s.Warnings, []string{s.Proposal})

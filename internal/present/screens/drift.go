@@ -79,7 +79,7 @@ func (t table) driftAnswer(slow, steps []int) (answer, detail string) {
 	hasMargin := func(i int) bool { return t.Number("margin_ms", i) > 0 }
 	stepsPass := t.Number(sentOver, steps[1]) > 0
 	if stepsPass {
-		detail = sentence("with clock steps, a margin of %s still lets %s pass after the lease.",
+		detail = sentence("with clock steps, a margin of %s still lets %s pass after expiry.",
 			timetext.Exact(t.duration("margin_ms", steps[1])),
 			frame.Counted(int64(t.Number(sentOver, steps[1])), "write"))
 	}

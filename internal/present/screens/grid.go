@@ -19,7 +19,7 @@ import (
 
 const (
 	moreRows         = "--all shows every row, and more counters."
-	intervalsOverlap = "The intervals overlap, so this may be chance. --versus compares more precisely."
+	intervalsOverlap = "The intervals overlap, so this may be chance. Use --versus for a finer test."
 )
 
 // Grid says where in a grid the damage is least and greatest, or answers the question that the flags ask.

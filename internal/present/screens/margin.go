@@ -96,9 +96,8 @@ func (t table) marginAnswer(rows []int) (answer, detail string) {
 		return sentence("a margin of %s aborts %s of the writes.", margin(wide), aborted(wide)),
 			sentence("in %s, %s.", t.these(), t.writesThat(wide))
 	}
-	cost := sentence("the check aborts %s of the writes at a margin of %s, and %s at %s.",
-		aborted(narrow), margin(narrow),
-		aborted(wide), margin(wide))
+	cost := sentence("a margin of %s aborts %s of the writes. A margin of %s aborts %s.",
+		margin(narrow), aborted(narrow), margin(wide), aborted(wide))
 	differs := func(i int) bool {
 		return t.Number(t.damage.column+"_diff_high", i) < 0 || t.Number(t.damage.column+"_diff_low", i) > 0
 	}

@@ -48,7 +48,8 @@ func Trials(f frame.Frame, counter string, total int) *document.Brief {
 	}
 	worst := slices.Index(counts, slices.Max(counts))
 	listing.Keep = []int{worst}
-	b.Answer = sentence("in %s, %q reaches %s, at seed %s.", scope, colname.InLease(counter), t.Plain(counter, worst),
+	b.Answer = sentence("in %s, the highest %q is %s (seed %s).",
+		scope, colname.InLease(counter), t.Plain(counter, worst),
 		seeds.Text(worst))
 	return b
 }

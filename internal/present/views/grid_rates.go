@@ -39,9 +39,9 @@ func GridRates(f frame.Frame, axes []string, differences bool) *document.Table {
 	}
 	s := list(strings.Join(axes, " ")+" posture", append(figures, shared("abort_pct"))...)(f)
 	s.Legend = legend([]figure{plainly("work_destroyed")})
-	note := "In brackets: 95 % confidence intervals."
+	note := "Brackets show 95 % confidence intervals."
 	if slices.ContainsFunc(names, func(name string) bool { return strings.HasSuffix(name, "_diff") }) {
-		note += " Difference: the change per trial, compared with the baseline."
+		note += " A difference is the change per trial, compared with the baseline."
 	}
 	if s.Notes != nil { // a single trial has no intervals
 		s.Notes = []string{note}

@@ -18,8 +18,8 @@ import (
 
 // This file has the tables of rare sampling. They show rates and no totals.
 
-const weightedNote = "In brackets: 95 % confidence intervals. " +
-	"If an event is too rare to estimate, the table gives only an upper bound."
+const weightedNote = "Brackets show 95 % confidence intervals. If an event is too rare to estimate, " +
+	"the table gives only an upper bound."
 
 const (
 	leastDecimal = 0.001 // smaller numbers are written with an exponent
@@ -150,7 +150,7 @@ func RareGrid(f frame.Frame, axes []string, differences bool) *document.Table {
 	s := list(strings.Join(axes, " ")+" posture", figures...)(f)
 	s.Notes, s.Legend = []string{weightedNote}, rareLegend(counters)
 	if differences {
-		s.Notes[0] += " Difference: the change per trial, compared with the baseline."
+		s.Notes[0] += " A difference is the change per trial, compared with the baseline."
 	}
 	return s
 }

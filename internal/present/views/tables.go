@@ -41,17 +41,17 @@ var scores = []figure{
 	plainly("both_held_ms"),
 }
 
-const bracketNote = "In brackets: 95 % confidence intervals. Where the count is 0, the interval is 0 to 3, " +
-	"unless the event is impossible by design."
+const bracketNote = "Brackets show 95 % confidence intervals. An event that was possible but never happened has the " +
+	"interval 0 to 3."
 
 // terms are what the columns' names mean that do not say it themselves, in the order of the columns.
 var terms = []struct{ column, means string }{
 	{"unlocked_applied", "An unlocked write is one that arrived after its lease had ended."},
 	{"work_destroyed", "Work is destroyed when a write replaces another client's newer value. " +
-		"The tokens decide which is newer."},
+		"A value counts as newer if it was written with a higher fencing token."},
 	{"newer_overwritten",
-		`"Newer work overwritten" is the same count, but goes by the order of the grants. ` +
-			`Unlike "work destroyed", it stays correct if a failover reuses tokens.`},
+		`"Newer work overwritten" counts writes that replaced the value of a client that got the lock later. ` +
+			`Unlike "work destroyed", this count stays correct if a failover reuses tokens.`},
 	{"refused_live", `"Refused under a valid lease" counts writes refused before their lease was due to end.`},
 	{"same_token", "In a same-token overwrite, two clients have the same token and one overwrites the other's work."},
 	{"released_stranger", `"Releases of another's lock" counts how often a client freed a lease that was not its own.`},

@@ -56,7 +56,7 @@ func TestAdviseWritesAPage(t *testing.T) {
 		!strings.Contains(text, "upper limit") {
 		t.Errorf("got %s", text)
 	}
-	for _, want := range []string{"the longest 17 s", "today, 15 s", "proposed, 19 s", "A note says: 20.5 s",
+	for _, want := range []string{"longest took 17 s", "today, 15 s", "proposed, 19 s", "is labelled “20.5 s”",
 		"The band"} {
 		if !strings.Contains(all["review.svg.txt"], want) {
 			t.Errorf("got %s, want %q", all["review.svg.txt"], want)
@@ -106,7 +106,7 @@ func TestAdviseRefuses(t *testing.T) {
 	for _, name := range []string{"bare.csv", "rated.csv", "gc.log"} {
 		r := Fence(Words("advise --recorded 240h --pauses " + name)...)
 		if r.Code != cli.ExitFine || strings.Contains(r.Errors, "recorded") ||
-			!strings.Contains(r.Out, "1 pause in 10 days, the longest 1") {
+			!strings.Contains(r.Out, "1 pause in 10 days. The longest took 1") {
 			t.Errorf("%s, with the time recorded: %s\n%s", name, r.Errors, r.Out)
 		}
 	}
@@ -146,16 +146,16 @@ func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 			"lose the lease of 45 s. The recorded causes lose it at most 0.75 times a year (95 % confidence). " +
 			"The lease holds for the causes that",
 		"--pauses calm.csv --recorded 1h": "No recorded pause is long enough to lose the lease of 15 s. " +
-			"But the recording has only 60 min, and may have missed rare faults. " +
+			"But the recording covers only 60 min, and may have missed rare faults. " +
 			"The lease could still be lost as often as 26,000 times a year. " +
 			"The recording cannot say whether the lease holds",
 		"--outages slow.csv": "The recording cannot show whether the lease of 15 s holds. " +
-			"Nothing that was counted loses the lease, but the recording may be incomplete. " +
-			"The recording cannot say whether the lease holds: nothing recorded would have ended the lease, " +
+			"The lease survives every counted fault, but the recording may be incomplete. " +
+			"The recording cannot say whether the lease holds. No recorded fault would have ended the lease, " +
 			"but the recording may be incomplete",
 		"--preset sqs --section jobs.csv": "The lease of 1800 s is lost about once a year. " +
-			"The estimate is rough: the lease may be lost 5.6 times a year. " +
-			"The lease does not hold: it is lost to job overruns, about once a year",
+			"The estimate is rough: the lease may be lost up to 5.6 times a year. " +
+			"The lease does not hold. It is lost to job overruns about once a year",
 	} {
 		out := strings.Join(strings.Fields(MustRun(t, Words("advise "+args)...)), " ")
 		if !strings.HasPrefix(out, want) {

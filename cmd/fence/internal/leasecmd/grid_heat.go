@@ -138,7 +138,7 @@ func (h *heat) known(rare bool) error {
 	if h.Column == "posture" || slices.Contains(h.Axes, h.Column) {
 		what, hint = "this column labels the rows and is not a result", ""
 	}
-	return fmt.Errorf("heat = %q: %s; %sthe result columns are %s and %d more; fence columns lists them all",
+	return fmt.Errorf("heat = %q: %s; %sthe result columns are %s and %d more. Run \"fence columns\" to list them all",
 		h.Column,
 		what, hint, strings.Join(usual, ", "), len(all)-len(usual))
 }

@@ -25,7 +25,8 @@ func TestAGridIsDrawn(t *testing.T) {
 	}{
 		{grid + "--vary gap=0s,10ms", []string{"\nlease   gap", headline,
 			"\nposture check\n          gap_ms\nlease_ms ", "\nkey:   "}, nil},
-		{grid + "--vary gap=0s,10ms -f heat", []string{headline, "\nkey:   "}, []string{"\nlease   gap", "In brackets"}},
+		{grid + "--vary gap=0s,10ms -f heat",
+			[]string{headline, "\nkey:   "}, []string{"\nlease   gap", "Brackets show"}},
 		{grid + "--vary gap=0s,10ms --heat none", []string{"\nlease   gap"}, []string{"key:"}},
 		{grid + "--vary gap=0s,10ms --heat sent", []string{"sent, writes: writes sent\n"}, []string{headline}},
 		{grid + "--vary gap=0s,10ms --heat work_destroyed_diff_low", []string{"work_destroyed_diff_low, "}, nil},
@@ -37,7 +38,8 @@ func TestAGridIsDrawn(t *testing.T) {
 		{grid + "--vary gap=0s,10ms --vary writes=1,2", []string{"\nlease_ms 2000, posture check\n        writes\ngap_ms "}, nil},
 		{"grid --trials 3 --sources all,drift --vary lease=2s,3s --vary drift=-200..200/200", []string{"\n          drift_ppm\nlease_ms ",
 			"\n (ms)  (ppm)  posture "}, nil},
-		{"grid --trials 3 --vary lease=2s,3s --vary work=0.1..0.3/0.1", []string{"varied: lease (2s, 3s), work (0.1, 0.2, 0.3)"}, nil},
+		{"grid --trials 3 --vary lease=2s,3s --vary work=0.1..0.3/0.1",
+			[]string{"Varied: lease (2s, 3s), work (0.1, 0.2, 0.3)"}, nil},
 		{grid + "--vary margin=0s..4s/1s --ascii", []string{"margin (0s ... 4s, 5 values)"}, []string{"…"}},
 		{grid + "--vary margin=0s..4s/1s --ascii -f heat", []string{"margin (0s ... 4s, 5 values)"}, []string{"…"}},
 		{grid + "--vary wire=50us,60us --ascii", []string{"50us"}, []string{"µ", "…"}},
@@ -46,7 +48,7 @@ func TestAGridIsDrawn(t *testing.T) {
 		{grid + "--vary rmw=false,true", []string{"\nlease_ms    false     true\n"}, nil},
 		{grid + "--vary pause=uniform(1s,5s),exp(2s)", []string{"\npause:  1 uniform(1s,5s)  2 exp(2s)\n"}, nil},
 		{"grid --trials 3 --vary lease=2s,3s", []string{"\n2,000  check "}, []string{"key:", "heat map"}},
-		{grid + "--vary margin=0s..1s/250ms,3s -f heat", []string{"varied: lease (2s, 3s), margin (0s … 3s, 6 values)",
+		{grid + "--vary margin=0s..1s/250ms,3s -f heat", []string{"Varied: lease (2s, 3s), margin (0s … 3s, 6 values)",
 			"lease_ms         0       250       500       750      1000      3000\n"}, nil},
 	} {
 		r := Fence(Words(c.args)...)
@@ -113,7 +115,7 @@ func TestAHeatMapThatCannotBe(t *testing.T) {
 		{"grid --vary lease=2s,3s --vary gap=0s,1s --heat abort_pc", cli.ExitBadInput,
 			`heat = "abort_pc": unknown result column; did you mean "abort_pct"? the result columns are ` +
 				`abort_pct, unlocked_applied, work_destroyed, refused, ` +
-				"both_held_ms and 224 more; fence columns lists them all\n"},
+				"both_held_ms and 224 more. Run \"fence columns\" to list them all\n"},
 		{"grid --vary lease=2s,3s --vary gap=0s,1s --heat posture", cli.ExitBadInput,
 			`heat = "posture": this column labels the rows and is not a result; the result columns are abort_pct, `},
 		{"grid --vary lease=2s,3s --vary gap=0s,1s --heat lease_ms -o x.txt", cli.ExitBadInput,

@@ -16,7 +16,7 @@ func TestGridAnswersQuestions(t *testing.T) {
 		out, errors string
 	}{
 		{args: "--versus margin:1000ms --trials 20", out: "relative to margin 1s"},
-		{args: "--versus posture:check --trials 20", out: "Difference: the change per trial"},
+		{args: "--versus posture:check --trials 20", out: "A difference is the change per trial"},
 		{args: "--precision unlocked_applied:20% --postures unprotected --trials 5000 -f csv",
 			out: ",unprotected,1024,"},
 		{args: "--precision work_destroyed:20% --postures fencing --trials 1500", out: "up to 1,500 trials",

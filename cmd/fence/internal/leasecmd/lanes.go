@@ -20,6 +20,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/colname"
 	"fence/internal/experiment/rareresult"
 	"fence/internal/present/document"
 	"fence/internal/present/screens"
@@ -92,8 +93,8 @@ The drawing shows the time around that event, unless --from or --to is given.`,
 
 func (l *lanes) run() error {
 	if l.seek.name != "" && asksForRare(l.m.flags) {
-		return errors.New("--pick cannot be given with --sampling rare: it ignores how likely each trial is, " +
-			"so it may pick a very unlikely one; leave out --pick to get a typical trial")
+		return errors.New("--pick cannot be given with --sampling rare: it may pick a very unlikely trial. " +
+			"Leave out --pick to get a typical trial")
 	}
 	if err := l.seek.asked(l.m); err != nil {
 		return err
@@ -218,12 +219,15 @@ func (l *lanes) write(e *fencekit.Experiment, log *trace.Log) error {
 		drawing := document.Code(trace.ASCII(log, l.window) + e.Describe() + "\n")
 		return l.o.WriteDocument(document.Of(document.Lines{answer}, drawing))
 	}
-	about := outcome(counts, e.Postures[0])
+	scope := "in this trial"
 	if l.window.From > 0 || l.window.To > 0 {
-		about = "in the whole trial " + about
+		scope = "in the whole trial"
 	}
-	t := &document.Table{Answer: answer, Caption: e.Describe() + "; " + about,
-		Drawing: trace.ASCII(log, l.window)}
+	t := &document.Table{Answer: answer, Caption: e.Describe(), Drawing: trace.ASCII(log, l.window),
+		Labels: 1, Head: []string{scope, e.Postures[0].Name}}
+	for _, row := range nonzero(counts) {
+		t.Rows = append(t.Rows, []string{colname.InLease(row[0]), row[1]})
+	}
 	return render.Cells(l.o, t)
 }
 

@@ -183,7 +183,7 @@ func TestANarrowStoryKeepsThePauseAndTheTokens(t *testing.T) {
 
 func TestLanesOfAWindowCountTheWholeRun(t *testing.T) {
 	const whole = "whole trial"
-	Says(t, "lanes --seed 7 --from 20s --to 40s", whole+" under unprotected: grants ")
+	Mentions(t, MustRun(t, Words("lanes --seed 7 --from 20s --to 40s")...), whole+" unprotected grants 26")
 	if r := Says(t, "lanes --seed 7"); strings.Contains(r.Out, whole) {
 		t.Errorf("got\n%s", r.Out)
 	}

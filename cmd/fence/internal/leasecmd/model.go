@@ -137,9 +137,9 @@ var parameterHelp = map[string]string{
 	"horizon": "simulated length of a trial; --end says what happens if a client still holds the lock then",
 	"margin": "safety margin of the expiry check; a client writes only if it believes that its remaining lease " +
 		"exceeds the margin",
-	"work": "running time of the critical section; a number without a unit is a fraction of the lease, " +
-		"so 0.5 is half of it",
-	"gap":      "running time between a client's expiry check and the sending of its write",
+	"work": "how long a client works under the lock, not counting pauses; " +
+		"a number without a unit is a fraction of the lease, so 0.5 is half of it",
+	"gap":      "time from a client's expiry check until it sends the write, not counting pauses",
 	"writes":   "number of writes each time a client holds the lock",
 	"pause-p":  "probability that a client is paused once during an attempt (one turn at the lock)",
 	"wire-off": "network delay of a write when --sources does not include delay",

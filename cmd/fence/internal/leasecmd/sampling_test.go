@@ -50,14 +50,14 @@ func TestRareCompareAnswersAndNamesATypicalRun(t *testing.T) {
 	Mentions(t, out, "With no protection, newer work is destroyed once in ", "e-11 [",
 		"With an expiry check, this happens once in ", "e-13 [", "Fencing prevents it",
 		"only if the assumed distributions",
-		"10,240 trials, seeds 1 to 10240")
+		"10,240 trials (seeds 1 to 10240)")
 	lines := strings.Split(strings.TrimSpace(out), "\n")
 	command := Words(lines[len(lines)-1])[1:]
 	shown := MustRun(t, command...)
 	Mentions(t, shown, "a write destroys newer work in this trial. This happens", "is typical of those",
-		"in 10^11 writes (95 % interval: ", "added extra faults", "work_destroyed 1")
+		"in 10^11 writes (95 % interval: ", "added extra faults", "work destroyed 1")
 	for _, name := range []string{"lanes", "explain", "schedule"} {
-		Mentions(t, rarely(t, name), "is typical of those", "1 trial, seed "+command[len(command)-1]+";")
+		Mentions(t, rarely(t, name), "is typical of those", "1 trial (seed "+command[len(command)-1]+")")
 	}
 }
 
@@ -150,8 +150,8 @@ func TestWhatIgnoresTheWeightsIsRefused(t *testing.T) {
 		"failover":                                                    "fence grid --sampling rare --vary failover=",
 		"sources":                                                     "fence grid --sampling rare --vary sources=",
 		"margin --pareto":                                             "leave out --pareto",
-		"lanes --pick worst":                                          "leave out --pick",
-		"lanes --pick destroyed":                                      "leave out --pick",
+		"lanes --pick worst":                                          "Leave out --pick",
+		"lanes --pick destroyed":                                      "Leave out --pick",
 		"compare --early-release":                                     "early release",
 		"compare --end cut":                                           "leave out end",
 		"lanes --work 1s --sources none":                              "impossible in the model",
@@ -216,7 +216,7 @@ func TestARareScheduleAndLogReplay(t *testing.T) {
 	schedule, log := filepath.Join(dir, "s.json"), filepath.Join(dir, "run.log")
 	rarely(t, "schedule -o "+schedule)
 	Mentions(t, string(frame.Must(os.ReadFile(schedule))), `"sampling": "rare"`)
-	Mentions(t, MustRun(t, "lanes", "--schedule", schedule), "of rare sampling generates it", "work_destroyed 1")
+	Mentions(t, MustRun(t, "lanes", "--schedule", schedule), "of rare sampling generates it", "work destroyed 1")
 	Mentions(t, MustRun(t, "explain", "--schedule", schedule), "of rare sampling: token")
 	Mentions(t, Fence("compare", "--schedule", schedule, "--sampling", "rare").Errors, "a replayed schedule")
 	rarely(t, "lanes -o "+log)

@@ -15,6 +15,7 @@ import (
 	"fence/internal/display"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
+	"fence/internal/sliceutil"
 )
 
 // Schedule returns the command fence schedule.
@@ -69,15 +70,20 @@ func scheduleOf(e *fencekit.Experiment) *lease.Schedule { return e.Runner().Sche
 
 // outcome says in a line what a run comes to under its posture: the counters that are not 0.
 func outcome(counts lease.Counts, posture lease.Posture) string {
-	var parts []string
+	parts := sliceutil.Map(nonzero(counts), func(row []string) string { return strings.Join(row, " ") })
+	return "under " + posture.Name + ": " + strings.Join(parts, ", ")
+}
+
+// nonzero returns the name and the value of each counter that is not 0.
+func nonzero(counts lease.Counts) (rows [][]string) {
 	for k, n := range counts {
 		switch {
 		case n == 0:
 		case lease.Counter(k) == lease.BothHeldTime:
-			parts = append(parts, lease.Counter(k).String()+" "+views.Short(float64(n)/1e6))
+			rows = append(rows, []string{lease.Counter(k).String(), views.Short(float64(n) / 1e6)})
 		default:
-			parts = append(parts, lease.Counter(k).String()+" "+strconv.FormatInt(n, 10))
+			rows = append(rows, []string{lease.Counter(k).String(), strconv.FormatInt(n, 10)})
 		}
 	}
-	return "under " + posture.Name + ": " + strings.Join(parts, ", ")
+	return rows
 }

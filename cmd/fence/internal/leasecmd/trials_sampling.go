@@ -18,7 +18,7 @@ func (r *ranking) checkRare(o *cli.Output) error {
 	switch {
 	case r.top != "":
 		return errors.New("--top cannot be given with --sampling rare: the trials with the highest counts are the " +
-			"least likely in practice; fence lanes --sampling rare shows a typical trial")
+			"least likely in practice. To see a typical trial, run fence lanes --sampling rare")
 	case cli.IsPicture(o.Format()):
 		return fmt.Errorf("format = %s: a picture of trials would ignore the weights of --sampling rare; "+
 			"write them with -f csv, or draw the rates with fence compare --sampling rare", o.Format())
