@@ -351,15 +351,16 @@ func covered(t *testing.T, name string, f frame.Frame, stopped *fencekit.Interru
 		"sources delay and 2 more",
 		"Failover":    "not started: failover lossy, failover consensus",
 		"MarginSweep": "not started: posture check+fencing",
-		"Grid":        "not started: lease 2s, clients 4; lease 3s, clients 2; lease 3s, clients 4; ",
+		"Grid":        "not started: lease 2s, clients 4; lease 3s, clients 2; lease 3s, clients 4. ",
 		"Drift":       "not started: steps"} {
 		if name == what && stopped.NotBegun != nil && !strings.Contains(f.Caption(), missing) {
 			t.Errorf("caption: got %q, want it to say %q", f.Caption(), missing)
 		}
 	}
-	rests := fmt.Sprintf("%d trials, seeds 1 to %d", stopped.Done, stopped.Done)
+	rests := fmt.Sprintf("%d trials (seeds 1 to %d)", stopped.Done, stopped.Done)
 	if stopped.Last != "" {
-		rests = fmt.Sprintf("the rows of %s rest on %s; ", stopped.Last, frame.Grouped(int64(stopped.LastDone)))
+		rests = fmt.Sprintf("The rows of %s are based on %s of them. ",
+			stopped.Last, frame.Grouped(int64(stopped.LastDone)))
 	}
 	if got := strings.ReplaceAll(f.Caption(), ",", ""); !strings.Contains(got, strings.ReplaceAll(rests, ",", "")) {
 		t.Errorf("caption: got %q, want it to say %q", got, rests)
@@ -368,7 +369,7 @@ func covered(t *testing.T, name string, f frame.Frame, stopped *fencekit.Interru
 		return
 	}
 	noneComplete := slices.Max(ints(t, f, "trials")) == int64(stopped.LastDone)
-	if noneComplete && strings.Contains(f.Caption(), "complete rows rest on") {
+	if noneComplete && strings.Contains(f.Caption(), "Complete rows are based on") {
 		t.Errorf("caption: got %q, but no row is complete", f.Caption())
 	}
 	if got := ints(t, f, "trials"); stopped.Last != "" && int(got[len(got)-1]) != stopped.LastDone {

@@ -1,6 +1,7 @@
 package fencekit
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -11,25 +12,31 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // Describe returns a one-line summary of the experiment: the trials, the seeds, any change to the model, the parameters
 // that differ from the published ones, and the version of Fence. It is used as the caption of result frames.
-func (e *Experiment) Describe() string {
+func (e *Experiment) Describe() string { return e.describeWith("used") }
+
+// describeWith is like Describe, with the given word between the trials and their parameters.
+func (e *Experiment) describeWith(link string) string {
 	e = new(*e)
 	e.limitTrials()
-	what := fmt.Sprintf("%s trials, seeds %d to %d", grouped(e.Trials), e.Seed, e.Seed+uint64(max(e.Trials, 1))-1)
+	what := fmt.Sprintf("%s trials (seeds %d to %d)", grouped(e.Trials), e.Seed, e.Seed+uint64(max(e.Trials, 1))-1)
 	differ, note, rate := e.changes(), "", ""
 	switch {
 	case e.replay != nil:
 		what = e.replayed()
 	case e.Trials == 1:
-		what = fmt.Sprintf("1 trial, seed %d", e.Seed)
+		what = fmt.Sprintf("1 trial (seed %d)", e.Seed)
 	case e.capped:
-		what = fmt.Sprintf("up to %s trials, seeds from %d", grouped(e.Trials), e.Seed)
+		what = fmt.Sprintf("up to %s trials (seeds from %d)", grouped(e.Trials), e.Seed)
 	}
-	if differ == "" && e.replay == nil {
-		differ = "default parameters"
+	if e.replay == nil {
+		what += " " + link + " " + cmp.Or(differ, "default parameters")
+	} else if differ != "" {
+		what += ". It used " + differ
 	}
 	if e.replay == nil && !e.worked && e.Params.Lease != lease.Default().Lease {
 		note = shares([]Experiment{*e}) // the work that is replayed stays as it is
@@ -41,8 +48,7 @@ func (e *Experiment) Describe() string {
 	if e.Params.End == lease.EndFinish && !e.isRare() { // rare sampling always finishes
 		end = finishedNote
 	}
-	parts := []string{what, e.change(), differ, rate, note, e.note, end, e.rareNote(), trace.Program}
-	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), "; ")
+	return textutil.Sentences(what, e.change(), rate, note, e.note, end, e.rareNote()) + "; " + trace.Program
 }
 
 // caption describes the experiment, and how far it came if it was interrupted.
@@ -51,7 +57,7 @@ func (e *Experiment) caption(err error) string {
 	if !errors.As(err, &stopped) {
 		return e.Describe()
 	}
-	text := fmt.Sprintf("interrupted after %s of %s trials; ", grouped(stopped.Done), grouped(stopped.Total))
+	text := fmt.Sprintf("interrupted after %s of %s trials. ", grouped(stopped.Done), grouped(stopped.Total))
 	if stopped.Last == "" && stopped.NotBegun == nil {
 		done := *e
 		done.Trials = stopped.Done
@@ -62,15 +68,15 @@ func (e *Experiment) caption(err error) string {
 		if e.capped {
 			trials = "at most " + trials
 		}
-		text += fmt.Sprintf("the rows of %s rest on %s; ", stopped.Last, trials)
+		text += fmt.Sprintf("The rows of %s are based on %s of them. ", stopped.Last, trials)
 	}
 	if stopped.NotBegun != nil {
-		text += "not started: " + some(stopped.NotBegun) + "; "
+		text += "These were not started: " + some(stopped.NotBegun) + ". "
 	}
 	if !stopped.groupDone {
-		return text + "complete rows would rest on " + e.Describe()
+		return text + "Complete rows would be based on " + e.describeWith("with")
 	}
-	return text + "complete rows rest on " + e.Describe()
+	return text + "Complete rows are based on " + e.describeWith("with")
 }
 
 // some lists the first few of many. Names with commas stand between semicolons.
@@ -142,7 +148,7 @@ func shares(experiments []Experiment) string {
 	if lengths == nil {
 		return ""
 	}
-	return "work takes " + some(sliceutil.Distinct(lengths))
+	return "the work takes " + some(sliceutil.Distinct(lengths))
 }
 
 func grouped(n int) string { return frame.Grouped(int64(n)) }

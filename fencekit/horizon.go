@@ -214,7 +214,7 @@ func (b bias) describe(several bool) string {
 }
 
 // finishedNote is the part of a caption that names the rule [lease.EndFinish].
-const finishedNote = "end finish: holds that begin before the horizon run to their end"
+const finishedNote = "with “end finish”, holds that begin before the horizon run to their end"
 
 // perTrialNote returns the part of a caption that says how to read the rows of a finished table. It warns if their
 // counts per trial are not comparable, if holds are still cut off, or if the start of a run biases the results.

@@ -149,19 +149,19 @@ func TestRangesOfOne(t *testing.T) {
 func TestDescribe(t *testing.T) {
 	e := fencekit.New()
 	e.Trials, e.Seed = 12000, 5
-	if got, want := e.Describe(), "12,000 trials, seeds 5 to 12004; default parameters; fence 0.5.0"; got != want {
+	if got, want := e.Describe(), "12,000 trials (seeds 5 to 12004) used default parameters; fence 0.5.0"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	e.Trials, e.Params.Lease, e.Params.ReadModifyWrite = 1, 2*time.Second, true
 	if got, want := e.Describe(),
-		"1 trial, seed 5; lease 2s, rmw true; work takes 260ms to 1.9s at lease 2s; "+
+		"1 trial (seed 5) used lease 2s, rmw true. The work takes 260ms to 1.9s at lease 2s; "+
 			"fence 0.5.0"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	for _, c := range []struct{ name, value, want string }{
 		{"work", "uniform(1s,2s)", "lease 2s, work uniform(1s,2s), rmw true; fence"}, // no share of anything
 		{"work", "exp(0.3)", "work takes 600ms on average at lease 2s; fence"},
-		{"pause-rate", "18.830084773323506", "pause-rate 18.83, rmw true; work"},
+		{"pause-rate", "18.830084773323506", "pause-rate 18.83, rmw true. The work"},
 	} {
 		a, err := fencekit.LookupParameter(c.name)
 		if err != nil {
@@ -183,8 +183,8 @@ func TestDescribeSaysWhatIsReplayed(t *testing.T) {
 	for _, c := range []struct {
 		lease, margin time.Duration
 		want          string
-	}{{3 * time.Second, time.Second, "as seed 7 generates it; margin 1s; fence 0.5.0"},
-		{time.Second, 0, "generated from seed 7 with other parameters; lease 1s; fence 0.5.0"}} {
+	}{{3 * time.Second, time.Second, "as seed 7 generates it. It used margin 1s; fence 0.5.0"},
+		{time.Second, 0, "generated from seed 7 with other parameters. It used lease 1s; fence 0.5.0"}} {
 		turned.Params.Lease, turned.Params.Margin = c.lease, c.margin
 		if got, want := turned.Describe(), "a replayed schedule, "+c.want; got != want {
 			t.Errorf("got %q, want %q", got, want)

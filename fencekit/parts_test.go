@@ -145,7 +145,7 @@ func TestAChangedModelIsNamed(t *testing.T) {
 		"Log":     string(frame.Must(e.Log(1, lease.Check)).Header.Extra),
 		"Explain": story.Title,
 	} {
-		if !strings.Contains(text, "changed model: Parts replaces Draw and Judge") {
+		if !strings.Contains(strings.ToLower(text), "changed model: parts replaces draw and judge") {
 			t.Errorf("%s does not name the change: %s", what, text)
 		}
 	}

@@ -97,14 +97,17 @@ func TestRecordedTakesWhatPauseTakes(t *testing.T) {
 func TestCaptionsSayWhichRateOfPausesIsUsed(t *testing.T) {
 	recordings(t)
 	for _, c := range []struct{ set, want string }{
-		{"pause file(rated.csv)", "; pause-rate 0.02, pause file(rated.csv,pause_ms); the rate of pauses is the recorded one; "},
+		{"pause file(rated.csv)",
+			"used pause-rate 0.02, pause file(rated.csv,pause_ms). The rate of pauses is the recorded one; "},
 		{"pause file(bare.csv)",
-			"; pause-p 0.29, pause file(bare.csv,pause_ms); the rate of pauses is the default one; "},
-		{"pause file(bare.csv) pause-rate 0.5", "; pause-rate 0.5, pause file(bare.csv,pause_ms); the rate of pauses is the given one; "},
-		{"pause file(rated.csv) pause-rate 0 pause-p 0.5", "; pause-p 0.5, pause file(rated.csv,pause_ms); the rate of pauses is the given one; "},
+			"used pause-p 0.29, pause file(bare.csv,pause_ms). The rate of pauses is the default one; "},
+		{"pause file(bare.csv) pause-rate 0.5",
+			"used pause-rate 0.5, pause file(bare.csv,pause_ms). The rate of pauses is the given one; "},
+		{"pause file(rated.csv) pause-rate 0 pause-p 0.5",
+			"used pause-p 0.5, pause file(rated.csv,pause_ms). The rate of pauses is the given one; "},
 		{"pause mix(1:file(rated.csv))",
-			"; pause-p 0.29, pause mix(1:file(rated.csv,pause_ms)); the rate of pauses is the default one; "},
-		{"pause uniform(1s,2s)", "; pause uniform(1s,2s); fence"},
+			"used pause-p 0.29, pause mix(1:file(rated.csv,pause_ms)). The rate of pauses is the default one; "},
+		{"pause uniform(1s,2s)", "used pause uniform(1s,2s); fence"},
 	} {
 		e := fencekit.New()
 		for words := strings.Fields(c.set); len(words) > 0; words = words[2:] {
@@ -127,7 +130,7 @@ func TestGridsSayWhichRateOfPausesIsUsed(t *testing.T) {
 		axes []fencekit.Axis
 		want string
 	}{
-		{[]fencekit.Axis{files}, "; pause-rate 0.02 with file(rated.csv,pause_ms), " +
+		{[]fencekit.Axis{files}, "used pause-rate 0.02 with file(rated.csv,pause_ms), " +
 			"default pause-p = 0.29 with file(bare.csv,pause_ms); fence"},
 		{[]fencekit.Axis{{Name: "pause", Values: files.Values[:1]}},
 			"; default pause-p = 0.29 with file(rated.csv,pause_ms); fence"},

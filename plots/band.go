@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg/draw"
@@ -71,9 +70,9 @@ func (o Band) Figure(f frame.Frame) (*Figure, error) {
 	}
 	describe := func(c *chart.Chart) (caption, alt string) {
 		ranges := d.ranges(c.Y)
-		caption = sentences(d.verdict(), ranges, sourceOf(f))
-		return caption, sentences("The y axis shows "+c.Y.Label+", and the x axis shows "+c.X.Label, d.verdict(),
-			ranges)
+		caption = sentences(d.verdict(), sourceOf(f), ranges)
+		return caption, sentences("The y axis shows "+quotedLabel(c.Y), "The x axis shows "+quotedLabel(c.X),
+			d.verdict(), ranges)
 	}
 	return t.figure(chartBody{
 		Chart: &chart.Chart{
@@ -188,11 +187,8 @@ func (d bandData) ranges(axis chart.Axis) string {
 	var parts []string
 	for i, s := range d.series {
 		if _, _, low, high := chart.Extent(s.points); s.points != nil {
-			parts = append(parts, d.names[i]+" "+rangeText(axis.InUnit(low), axis.InUnit(high), "at "))
+			parts = append(parts, forName(d.names[i])+"the value "+trend(inUnit(axis, []float64{low, high}), true))
 		}
 	}
-	if parts == nil {
-		return ""
-	}
-	return canvas.PlainText("Values: " + strings.Join(parts, "; "))
+	return canvas.PlainText(sentences(parts...))
 }

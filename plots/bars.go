@@ -12,7 +12,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
-	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 	"fence/plots/internal/numfmt"
@@ -468,34 +467,34 @@ func sliverNumbers(texts []chart.Text, values []float64, width, height vg.Length
 const mostInCaption = 6
 
 func (d *barsData) describe(c *chart.Chart) (caption, alt string) {
-	what := c.Y.Label + " by " + inWords(d.f, d.o.X)
+	what := quotedLabel(c.Y) + " by " + inWords(d.f, d.o.X)
 	names := d.rowNames(len(d.ys))
 	place := func(row int) string { return placeName(positionName(c.X, d.xs[row]), names[row]) }
-	values := listValues(c, d.xs, d.valueTexts(c.Y), names)
+	values := listValues(c, "value", d.xs, d.valueTexts(c.Y), names)
 	omissions := canvas.PlainText(d.omissionSentence(d.partial(c.Y.Log, d.all()), place))
-	lead, kind := what+": "+values, "Bars"
+	lead, kind := values, "The bars show "
 	flagged, remark := d.flagSentences(c.Y.Log, place), d.whiskerSentence(c.Y)
 	switch {
 	case d.o.Stacked:
-		lead, kind, remark = what+d.sums(c), "Stacked bars", d.stackSentences()
+		lead, kind, remark = d.sums(c), "The stacked bars show ", d.stackSentences()
 	case len(d.ys) > mostInCaption:
-		lead = what + ": " + d.valueTrend(c.Y, d.prose(c.Y), d.all(), true)
+		lead = "The value " + d.valueTrend(c.Y, d.prose(c.Y), d.all(), true)
 	case d.key(c.Y.Log).limits == "": // the list has the gaps
 		flagged = sentences(canvas.PlainText(d.oneSidedSentences(c.Y.Log, place)), omissions)
 	}
-	lead = canvas.PlainText(textutil.Capitalize(lead))
+	lead = canvas.PlainText(sentences(kind+what, lead))
 	caption = sentences(lead, flagged, d.facetSentence(d.o.Facets), d.sourceSentences(), remark)
-	return caption, sentences(kind+" of "+what, values, omissions, d.baseline.Sentence())
+	return caption, sentences(kind+what, values, omissions, d.baseline.Sentence())
 }
 
-// sums returns the end of the caption's first sentence for stacked bars: the numbers at the ends of the stacks.
+// sums describes the numbers at the ends of the stacks.
 func (d *barsData) sums(c *chart.Chart) string {
 	sums := valuesAt(d.ends, d.numbered)
 	switch {
 	case len(sums) == 0:
 		return ""
 	case len(sums) > mostInCaption:
-		return ", summed: " + trend(inUnit(c.Y, sums), true)
+		return "The sum " + trend(inUnit(c.Y, sums), true)
 	}
 	facets := make([]string, len(sums))
 	for _, s := range d.series {
@@ -511,7 +510,7 @@ func (d *barsData) sums(c *chart.Chart) string {
 			texts[k] = rowinfo.NoneSeen
 		}
 	}
-	return ", summed: " + listValues(c, valuesAt(d.xs, d.numbered), texts, facets)
+	return listValues(c, "sum", valuesAt(d.xs, d.numbered), texts, facets)
 }
 
 // stackSentences explains what stacking hides or leaves out.

@@ -24,7 +24,8 @@ func TestTheNumbersOfAStackAreWhereItEnds(t *testing.T) {
 	if want := []string{"5.5", "−3.25", "−8.75"}; !slices.Equal(numbers, want) {
 		t.Errorf("got the numbers %q, want %q", numbers, want)
 	}
-	for _, want := range []string{"summed: 5.5 for a; −3.25 for a; −8.75 for c.", "separately", "1 stack lacks"} {
+	for _, want := range []string{"For “a”, the sum is 5.5. For “a”, the sum is −3.25. For “c”, the sum is −8.75.",
+		"separately", "1 stack lacks"} {
 		if !strings.Contains(figure.Caption, want) {
 			t.Errorf("the caption lacks %q: %s", want, figure.Caption)
 		}

@@ -13,7 +13,6 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/sliceutil"
-	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 	"fence/plots/internal/numfmt"
@@ -278,9 +277,9 @@ func (b barTable) intervalNote(interval string) string {
 	note := b.measuredNote(interval)
 	switch {
 	case b.mixesZeros():
-		return sentences(note, "0* is exact by construction")
+		return sentences(note, "0* marks an impossible case")
 	case slices.ContainsFunc(b.cells(), barCell.isExactZero):
-		return sentences(note, "The zeros are exact by construction")
+		return sentences(note, "The zeros mark impossible cases")
 	}
 	return note
 }
@@ -308,7 +307,7 @@ func (b barTable) measuredNote(interval string) string {
 	if len(zeros) == len(limited) {
 		return "A zero has the " + cmp.Or(interval, "interval") + " 0 to " + most
 	}
-	return note + " (a count of 0 has the interval 0 to " + most + ")"
+	return note + ". A count of 0 has the interval 0 to " + most
 }
 
 // mostSpelled is how many values an alternative text spells out.
@@ -324,7 +323,7 @@ func (b barTable) alt() string {
 		parts = append(parts, "They show "+uncapitalized(b.subtitle))
 	}
 	if slices.ContainsFunc(b.cells(), barCell.limited) {
-		parts = append(parts, "Intervals are in parentheses")
+		parts = append(parts, "Confidence intervals are in parentheses")
 	}
 	for i, panel := range b.panels {
 		if panel.what != "" {
@@ -335,8 +334,9 @@ func (b barTable) alt() string {
 				parts = append(parts, "The remaining rows are not listed here")
 				break
 			}
-			condition := cmp.Or(row.condition, "With "+row.name)
-			parts = append(parts, condition+is+textutil.Join(sliceutil.Map(row.cells, b.spell), "and"))
+			for _, c := range row.cells {
+				parts = append(parts, cmp.Or(row.condition, "With "+row.name)+is+b.spell(c))
+			}
 		}
 	}
 	return canvas.PlainText(sentences(parts...))

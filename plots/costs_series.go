@@ -252,7 +252,7 @@ func (d costsData) trouble() string {
 func (d costsData) key(log bool) string {
 	parts := []string{"Points are measurements"}
 	if d.hasFormulas() {
-		parts[0] += ". Wide lines are formulas"
+		parts[0] += ". Wide lines show what theory predicts"
 	}
 	if d.hasWhiskers(log) {
 		parts = append(parts, "Whiskers are the "+d.limits+"s")
@@ -261,7 +261,7 @@ func (d costsData) key(log bool) string {
 		parts = append(parts, "Open triangles are upper limits, where every run gave 0")
 	}
 	if d.hasDiamonds(log) {
-		parts = append(parts, "Open diamonds: none seen")
+		parts = append(parts, "Open diamonds show that no event was seen")
 	}
 	if d.gaps() != nil {
 		parts = append(parts, "A cross at the top marks where a line has no value")
@@ -280,10 +280,12 @@ func (d costsData) hasWhiskers(log bool) bool {
 func (d costsData) words(c *chart.Chart) (lead, alt string) {
 	measure, against := c.X, " by algorithm"
 	if xs := inUnit(c.X, d.xs()); d.o.X != "" {
-		measure, against = c.Y, " against "+uncapitalized(c.X.Label)+" "+rangeText(xs[0], xs[len(xs)-1], "at ")
+		measure, against = c.Y, ". The x axis shows "+quotedLabel(c.X)+", "+rangeText(xs[0], xs[len(xs)-1], "at ")
 	}
 	trends := sliceutil.Map(d.series, func(s costSeries) string {
-		text := "For " + textutil.Join(s.names, "and") + ", the measured cost is " + s.trend(measure)
+		text := "For " + textutil.Join(sliceutil.Map(s.names, func(name string) string { return "“" + name + "”" }),
+			"and") +
+			", the measured cost " + s.trend(measure)
 		if s.written != nil {
 			text += ". Theory predicts " + strings.Join(s.written, " or ")
 		}
@@ -299,9 +301,9 @@ func (s costSeries) trend(a chart.Axis) string {
 	means := sliceutil.Map(seen, func(q costPoint) float64 { return roundedWithin(a, q.y, q.low, q.high) })
 	switch len(seen) {
 	case 0:
-		return rowinfo.NoneSeen
+		return "is 0, because no event was seen"
 	case len(s.points):
 		return trend(means, false)
 	}
-	return trend(means, false) + ", otherwise " + rowinfo.NoneSeen
+	return trend(means, false) + exceptUnseen
 }

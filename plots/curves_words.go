@@ -10,7 +10,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/internal/colname"
 	"fence/internal/sliceutil"
-	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 	"fence/plots/internal/numfmt"
@@ -22,12 +21,12 @@ func (d *curvesData) describe(c *chart.Chart) (caption, alt string) {
 		return d.describeByName(c)
 	}
 	prose := d.prose(c.Y)
-	trends := strings.Join(sliceutil.Map(d.series, func(s series) string { return d.trend(c, prose, s) }), "; ")
+	trends := strings.Join(sliceutil.Map(d.series, func(s series) string { return d.trend(c, prose, s) }), ". ")
 	lead := trends
 	if d.facets.Len() > 1 { // a trend for each series in each panel would be too long
-		lead = d.valueTrend(c.Y, prose, d.all(), true)
+		lead = "The value " + d.valueTrend(c.Y, prose, d.all(), true)
 	}
-	lead = canvas.PlainText(textutil.Capitalize(c.Y.Label) + ": " + lead)
+	lead = canvas.PlainText(sentences(chartShows(c.Y), lead))
 	flagged := sentences(d.flagSentences(c.Y.Log, d.placer(c)), d.gapSentence(d.placer(c)))
 	x := results{column: frame.Must(d.f.Column(d.o.X)), ys: d.xs, lows: d.xLows, highs: d.xHighs}
 	if rows := sliceutil.Where(x.all(), x.unseen); rows != nil {
@@ -41,15 +40,8 @@ func (d *curvesData) describe(c *chart.Chart) (caption, alt string) {
 	if c.X.Clock {
 		extent = "from " + c.X.Prose(slices.Min(xs)) + " to " + c.X.Prose(slices.Max(xs))
 	}
-	alt = fmt.Sprintf("The chart shows %s against %s %s. It has %s", c.Y.Label, c.X.Label,
-		extent, counted(len(chart.Finite(d.ys)), "point"))
-	shows := ". It shows "
-	if d.unnamed && d.facets.Len() == 1 {
-		shows = ". Values: "
-	}
-	for _, s := range d.series {
-		alt += shows + d.trend(c, prose, s)
-	}
+	alt = fmt.Sprintf("%s. The x axis shows %s, %s. The chart has %s. %s", chartShows(c.Y), quotedLabel(c.X),
+		extent, counted(len(chart.Finite(d.ys)), "point"), trends)
 	for _, formula := range d.o.Formulas {
 		alt += ". A line shows " + formula.Name
 	}
@@ -77,27 +69,41 @@ func placeName(position, series string) string {
 
 // describeByName describes points over names, which have no trend from left to right.
 func (d *curvesData) describeByName(c *chart.Chart) (caption, alt string) {
-	lead := canvas.PlainText(c.Y.Label + " by " + inWords(d.f, d.o.X))
+	lead := canvas.PlainText(chartShows(c.Y) + " by " + inWords(d.f, d.o.X))
 	flagged := d.flagSentences(c.Y.Log, d.placer(c))
 	caption = sentences(lead, flagged, d.facetSentence(d.o.Facets), d.sourceSentences(), d.intervalSentence(c))
-	values := listValues(c, d.xs, d.valueTexts(c.Y), d.rowNames(len(d.ys)))
-	return caption, sentences(c.Y.Label, values, d.omissionSentence(d.partial(c.Y.Log, d.all()), d.placer(c)),
+	values := listValues(c, "value", d.xs, d.valueTexts(c.Y), d.rowNames(len(d.ys)))
+	return caption, sentences(lead, values, d.omissionSentence(d.partial(c.Y.Log, d.all()), d.placer(c)),
 		d.baseline.Sentence())
 }
 
 // mostListed is the number of values that an alternative text lists.
 const mostListed = 50
 
-// listValues lists values with their positions on the x axis and their names, as in "5 for renew, near".
-func listValues(c *chart.Chart, xs []float64, values, names []string) string {
+// listValues returns a sentence for each value, with its position on the x axis and its name.
+func listValues(c *chart.Chart, noun string, xs []float64, values, names []string) string {
 	items := make([]string, len(values))
 	for i, value := range values {
-		items[i] = value + " for " + joinNames(positionName(c.X, xs[i]), names[i])
+		items[i] = forName(joinNames(positionName(c.X, xs[i]), names[i])) + "the " + noun + " is " + value
 	}
 	if len(items) > mostListed {
-		items = append(items[:mostListed], "and "+counted(len(items)-mostListed, "more value"))
+		items = append(items[:mostListed], "This list omits "+counted(len(items)-mostListed, "more value"))
 	}
-	return strings.Join(items, "; ")
+	return sentences(items...)
+}
+
+// forName begins a sentence about a series or a group.
+func forName(name string) string { return "For “" + name + "”, " }
+
+func chartShows(a chart.Axis) string { return "The chart shows " + quotedLabel(a) }
+
+// quotedLabel returns the label of an axis for a sentence. It spells out a unit of time, since "(s)" reads as a plural.
+func quotedLabel(a chart.Axis) string {
+	name, unit := colname.Split(a.Label)
+	if spelled, ok := map[string]string{"s": "seconds", "ms": "milliseconds"}[unit]; ok {
+		return "“" + name + "” in " + spelled
+	}
+	return "“" + a.Label + "”"
 }
 
 // positionName names a position on an axis: a name by itself, and a number with the label, as in "margin 250 ms".
@@ -132,12 +138,12 @@ func (d *curvesData) trend(c *chart.Chart, prose func(float64) string, s series)
 	x := results{ys: d.xs, lows: d.xLows, highs: d.xHighs}
 	xs := chart.Finite(sliceutil.Map(s.rows, func(row int) float64 { return x.rounded(c.X, row) }))
 	if d.o.Along != "" && len(xs) > 0 {
-		text += ", with " + uncapitalized(c.X.Label) + " " + trend(xs, scattered)
+		text += ", while " + quotedLabel(c.X) + " " + trend(xs, scattered)
 	}
 	if d.unnamed && d.facets.Len() == 1 {
-		return text
+		return "The value " + text
 	}
-	return s.name + " " + text
+	return forName(s.name) + "the value " + text
 }
 
 // alongSentence says which parameter a curve follows, and what the labels of its points are.
@@ -165,7 +171,7 @@ func (d *curvesData) intervalSentence(c *chart.Chart) string {
 	case d.banded():
 		text := d.intervalMarks(c.Y.Log) + " are the " + d.intervalsName()
 		if c.Y.HidesAny(lows) {
-			text += "; one that is cut off continues below the axis"
+			text += ". " + openEnds
 		}
 		return text
 	case d.o.Bands && !d.o.Joined:
@@ -205,7 +211,7 @@ func openSentence(a chart.Axis, lows []float64) string {
 }
 
 // trend says where values begin and end, and how far they go beyond that on the way. Scattered values have no
-// beginning or end, so it gives their range.
+// beginning or end, so it gives their range. The text starts with a verb.
 func trend(ys []float64, scattered bool) string {
 	ends := []float64{ys[0], ys[len(ys)-1], slices.Min(ys), slices.Max(ys)}
 	return trendIn(numfmt.ProseOf(sliceutil.Map(ends, numfmt.Exact)...), ys, scattered)
@@ -214,23 +220,27 @@ func trend(ys []float64, scattered bool) string {
 // trendIn is like trend, with a format for the numbers.
 func trendIn(prose func(float64) string, ys []float64, scattered bool) string {
 	first, last, least, most := ys[0], ys[len(ys)-1], slices.Min(ys), slices.Max(ys)
-	text := "from " + prose(first) + " to " + prose(last)
-	if prose(first) == prose(last) {
-		text = rangeText(first, last, "")
+	text := "goes from " + prose(first) + " to " + prose(last)
+	if first == last {
+		text = "is " + numfmt.Prose(first)
+	} else if prose(first) == prose(last) {
+		text = "goes " + rangeText(first, last, "")
 	}
 	switch {
 	case least == most:
 		return text
 	case scattered:
-		return "between " + prose(least) + " and " + prose(most)
+		return "lies between " + prose(least) + " and " + prose(most)
 	case first == last:
 		text += " at both ends"
 	}
+	with := ", with"
 	if least < min(first, last) && prose(least) != prose(min(first, last)) {
-		text += ", minimum " + prose(least)
+		text += with + " a minimum of " + prose(least)
+		with = " and"
 	}
 	if most > max(first, last) && prose(most) != prose(max(first, last)) {
-		text += ", maximum " + prose(most)
+		text += with + " a maximum of " + prose(most)
 	}
 	return text
 }

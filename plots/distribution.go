@@ -9,6 +9,7 @@ import (
 
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 	"fence/plots/internal/numfmt"
@@ -130,33 +131,37 @@ func (g valueGroup) quantileText(share float64, axis chart.Axis) string {
 	return g.quantileRange(share).text(axis, numfmt.Prose)
 }
 
+// rangeSentence gives the size and the range of a group that has values.
+func (g valueGroup) rangeSentence(axis chart.Axis) string {
+	n := len(g.sorted)
+	return "The series “" + g.name + "” has " + counted(n, "value") + ", from " + axis.Prose(g.sorted[0]) + " to " +
+		axis.Prose(g.sorted[n-1])
+}
+
 // medians gives the median of each group, or their range if there are many.
 func medians(groups []valueGroup, axis chart.Axis) string {
 	median := func(g valueGroup) string { return g.quantileText(0.5, axis) }
 	if len(groups) == 1 {
-		return "Median " + median(groups[0])
+		return "The median is " + median(groups[0])
 	}
 	if len(groups) <= mostSeries() {
-		return canvas.PlainText("Medians: " + byGroup(groups, median))
+		return canvas.PlainText("The median is " + byGroup(groups, median))
 	}
 	all := valueRange{math.Inf(1), math.Inf(-1)}
 	for _, g := range groups {
 		r := g.quantileRange(0.5)
 		all = valueRange{min(all.low, r.low), max(all.high, r.high)} // NaN if a group lacks the limit
 	}
-	return "Medians: " + all.text(axis, numfmt.Prose)
+	return "The medians are " + all.text(axis, numfmt.Prose)
 }
 
 // byGroup lists a number for each group, in a form that stays readable if the names contain numbers or commas too.
 func byGroup(groups []valueGroup, number func(valueGroup) string) string {
-	item := func(g valueGroup) string { return g.name + " " + number(g) }
-	if slices.ContainsFunc(groups, func(g valueGroup) bool { return strings.ContainsAny(g.name, ",0123456789") }) {
-		if len(distinct(sliceutil.Map(groups, number))) == 1 {
-			return number(groups[0]) + " in each group"
-		}
-		item = func(g valueGroup) string { return number(g) + " [" + g.name + "]" }
+	if len(distinct(sliceutil.Map(groups, number))) == 1 {
+		return number(groups[0]) + " in each group"
 	}
-	return strings.Join(sliceutil.Map(groups, item), ", ")
+	item := func(g valueGroup) string { return number(g) + " for “" + g.name + "”" }
+	return textutil.Join(sliceutil.Map(groups, item), "and")
 }
 
 // checkNoLineNames refuses the legend position OnLines, which names each line at its right end.
@@ -174,7 +179,7 @@ func sizes(groups []valueGroup) string {
 	for _, g := range groups {
 		total += len(g.sorted)
 	}
-	text := numfmt.Fixed(float64(total), 0) + verb(total, " value", " values")
+	text := "The chart is based on " + numfmt.Fixed(float64(total), 0) + verb(total, " value", " values")
 	if len(groups) > 1 && len(groups) <= mostSeries() {
 		size := func(g valueGroup) string { return numfmt.Fixed(float64(len(g.sorted)), 0) }
 		text += " (" + byGroup(groups, size) + ")"

@@ -12,6 +12,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 	"fence/plots/internal/numfmt"
@@ -33,8 +34,8 @@ func (o groupChart) dots(groups, series []string, rows map[[2]string]int) (*Figu
 	if len(dots.panels) == 1 && dots.panels[0].title != "" && unit != dots.panels[0].title {
 		dots.unit = joinNames(dots.panels[0].title, unit) // a single panel has no heading
 	}
-	what := fmt.Sprintf("%s, %s, in groups by %s (%s), each with a dot for %s",
-		dots.what(), unit, by, strings.Join(groups, ", "), strings.Join(series, ", "))
+	what := fmt.Sprintf("%s show “%s”. They are grouped by %s (%s). Each group has a dot for %s",
+		dots.what(), unit, by, strings.Join(groups, ", "), textutil.Join(series, "and"))
 	return t.figure(chartBody{
 		Chart:   dots.chart(),
 		columns: []frame.Column{computed(unit), frame.Strings(by, dots.panels[0].names())},
@@ -196,14 +197,14 @@ func (v dotValue) text() string {
 // alt says what the dots show: every value where they are few, and otherwise what to see first.
 func (b dotChart) alt(what string, log bool) string {
 	if log {
-		what += ", on a logarithmic axis with a place for zero"
+		what += ". The axis is logarithmic, with an extra position for zero"
 	}
 	what += "."
 	if len(b.values()) > mostSpelled/2 {
 		return what + " " + b.lead() + "."
 	}
 	for _, panel := range b.panels {
-		what += panel.values(b.series)
+		what = sentences(what, panel.values(b.series))
 	}
 	return what
 }

@@ -193,9 +193,9 @@ func (b dotChart) lead() string {
 		for i, v := range g.dots {
 			values = append(values, v.text()+" under "+b.series[i])
 		}
-		text = joinNames(panel.title, g.label) + ": " + strings.Join(values, ", ")
+		text = forName(joinNames(panel.title, g.label)) + "the value is " + textutil.Join(values, "and")
 	}
-	return textutil.Capitalize(text)
+	return text
 }
 
 // captioned returns the caption: the main values, the caption of the frame, and what the whiskers are.
@@ -209,11 +209,11 @@ func captioned(caption string, counters []dotCounter, dots dotChart, axis chart.
 		}
 	}
 	if method != "" {
-		method = "Whiskers: " + method
+		method = "The whiskers are computed as follows: " + method
 	}
 	lacking := ""
 	if len(without) > 0 && len(without) < len(counters) {
-		lacking = "Without whiskers: " + strings.Join(without, ", ")
+		lacking = "These have no whiskers: " + strings.Join(without, ", ")
 	}
 	lows := sliceutil.Map(sliceutil.Where(dots.values(), dotValue.limited), func(v dotValue) float64 { return v.low })
 	return sentences(dots.lead(), caption, method, lacking, openSentence(axis, lows))
@@ -247,29 +247,21 @@ func (b dotChart) values() (all []dotValue) {
 
 // values writes every value of a panel as a sentence.
 func (panel dotPanel) values(series []string) string {
-	var groups []string
+	var parts []string
 	for _, g := range panel.groups {
-		var values []string
 		for i, v := range g.dots {
-			values = append(values, series[i]+" "+v.spelled())
+			parts = append(parts, forName(joinNames(panel.title, g.label))+"the value is "+v.spelled()+" under "+
+				series[i])
 		}
-		groups = append(groups, g.label+": "+strings.Join(values, ", "))
 	}
-	return panel.sentence(strings.Join(groups, "; "))
-}
-
-func (panel dotPanel) sentence(s string) string {
-	if panel.title != "" {
-		s = panel.title + ": " + s
-	}
-	return " For " + s + "."
+	return sentences(parts...)
 }
 
 // spelled writes a value with its interval; of what was not seen, with what it may still be.
 func (v dotValue) spelled() string {
 	switch {
 	case !v.there:
-		return "not there"
+		return "missing"
 	case !v.limited():
 		return numfmt.Prose(v.mean)
 	case v.mean == 0:

@@ -79,7 +79,7 @@ func TestDotsOfManySizesHaveALogarithmicAxisWithZero(t *testing.T) {
 	if low, high := whiskers[0].bounds(); high.X-low.X < figure.Theme.LabelSize {
 		t.Errorf("the interval of zero goes from %v to %v", low.X, high.X)
 	}
-	for _, want := range []string{"logarithmic axis with a place for zero", "fencing 0 (up to 0.02)"} {
+	for _, want := range []string{"logarithmic, with an extra position for zero", "0 (up to 0.02) under fencing"} {
 		if !strings.Contains(figure.Alt, want) {
 			t.Errorf("the alternative text has no %q: %s", want, figure.Alt)
 		}
@@ -163,7 +163,8 @@ func TestMissingBarIsSaid(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := "3 for expiry check and not there for fencing"; !strings.Contains(figure.Alt, want) {
+	want := "3 for expiry check. With the faults together, the value is missing for fencing"
+	if !strings.Contains(figure.Alt, want) {
 		t.Errorf("got %q, want %q in it", figure.Alt, want)
 	}
 	_, err = plots.Sources{Counters: []string{"lost"}}.Figure(frame.Must(frame.Concat(f, f)))
@@ -186,7 +187,7 @@ func TestManyDotsAreSaidByTheFirst(t *testing.T) {
 	f := frame.Must(frame.New(frame.Strings("sources", groups), frame.Strings("posture", series), frame.Floats("lost", values)))
 	bars := frame.Must(plots.Sources{Counters: []string{"lost"}}.Figure(f))
 	figure := frame.Must(bars.With(plots.Finish{X: plots.Axis{Label: "writes"}}))
-	if want := "Lost, g12: 12 under some, 13 under all."; !strings.Contains(figure.Alt, want) {
+	if want := "For “lost, g12”, the value is 12 under some and 13 under all."; !strings.Contains(figure.Alt, want) {
 		t.Errorf("got %q, want %q in it", figure.Alt, want)
 	}
 }

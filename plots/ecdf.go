@@ -409,42 +409,33 @@ func (d ecdfData) addQuantileLines(pl *chart.Plot) {
 }
 
 func (d ecdfData) describe(c *chart.Chart) (caption, alt string) {
-	alt, band := "The chart shows the empirical distribution", ""
+	lead, maxima, band := "The chart shows the distribution of "+quotedLabel(c.X), "", ""
 	if d.o.Tail {
-		alt = "The chart shows the upper tail"
-	}
-	if c.Y.Log {
-		alt += ", on a logarithmic axis,"
-	}
-	alt += " of " + c.X.Label
-	if c.X.Log {
-		alt += ", whose axis is logarithmic"
+		lead, maxima = "The chart shows the upper tail of "+quotedLabel(c.X), d.maxima(c.X)
 	}
 	if d.o.Band {
-		alt += ", with 95 % bands"
-		band = "Band: 95 %, Dvoretzky–Kiefer–Wolfowitz"
+		band = "The 95 % confidence bands come from the Dvoretzky–Kiefer–Wolfowitz inequality"
 	}
-	alt += "."
+	alt = sentences(lead, band)
+	if c.X.Log {
+		alt += " The x axis is logarithmic."
+	}
+	if c.Y.Log {
+		alt += " The y axis is logarithmic."
+	}
 	for _, g := range d.groups {
-		n := len(g.sorted)
-		if n == 0 {
+		if len(g.sorted) == 0 {
 			continue
 		}
-		alt += fmt.Sprintf(" For %s (n = %s), the values have minimum %s", g.name, numfmt.Fixed(float64(n), 0),
-			c.X.Prose(g.sorted[0]))
+		alt = sentences(alt, g.rangeSentence(c.X))
 		for _, q := range d.o.Quantiles {
-			alt += fmt.Sprintf(", %s %s", quantileName(q), g.quantileText(q, c.X))
+			alt += fmt.Sprintf(" Its %s is %s.", quantileName(q), g.quantileText(q, c.X))
 		}
-		alt += fmt.Sprintf(", and maximum %s.", c.X.Prose(g.sorted[n-1]))
 	}
 	if d.o.Limit != 0 {
 		alt = sentences(alt, d.beyond()+" are "+numfmt.Compact(c.X.InUnit(d.o.Limit))+" or more")
 	}
-	lead, maxima := "Distribution of "+canvas.PlainText(uncapitalized(c.X.Label)), ""
-	if d.o.Tail {
-		lead, maxima = "Tail of the "+uncapitalized(lead), d.maxima(c.X)
-	}
-	caption = sentences(lead, medians(d.groups, c.X), maxima, d.endSentence(), d.emptySentence(),
+	caption = sentences(canvas.PlainText(lead), medians(d.groups, c.X), maxima, d.endSentence(), d.emptySentence(),
 		d.column.facetSentence(d.o.Facets), d.column.sourceSentences(), sizes(d.groups), band)
 	return caption, sentences(alt, d.endSentence(), d.emptySentence())
 }
@@ -453,9 +444,9 @@ func (d ecdfData) describe(c *chart.Chart) (caption, alt string) {
 func (d ecdfData) maxima(axis chart.Axis) string {
 	if len(d.groups) == 1 || len(d.groups) > mostSeries() {
 		if omissionsOf(d.groups) != nil {
-			return "Maximum unknown"
+			return "The maximum is unknown"
 		}
-		return "Maximum " + axis.Prose(slices.Max(allOf(d.groups)))
+		return "The maximum is " + axis.Prose(slices.Max(allOf(d.groups)))
 	}
 	largest := func(g valueGroup) string {
 		if g.omission.Omitted > 0 {
@@ -463,5 +454,5 @@ func (d ecdfData) maxima(axis chart.Axis) string {
 		}
 		return axis.Prose(slices.Max(g.sorted))
 	}
-	return canvas.PlainText("Maxima: " + byGroup(d.groups, largest))
+	return canvas.PlainText("The maximum is " + byGroup(d.groups, largest))
 }

@@ -134,7 +134,7 @@ func TestQuantilesAreTheSmallestValuesThatDo(t *testing.T) {
 		for _, box := range boxes {
 			found = found || strings.Contains(box.Text, want)
 		}
-		if !found || !strings.Contains(figure.Alt, want+",") {
+		if !found || !strings.Contains(figure.Alt, strings.Replace(want, " ", " is ", 1)+".") {
 			t.Errorf("%v: no %q in the figure or in %q", share, want, figure.Alt)
 		}
 	}

@@ -34,14 +34,16 @@ func ExampleBars() {
 	if err != nil {
 		panic(err)
 	}
-	fmt.Println(strings.ReplaceAll(figure.Alt, "; ", "\n"))
+	fmt.Println(strings.ReplaceAll(figure.Alt, ". ", ".\n"))
 	// Output:
-	// Bars of took (ms) by operation. 4 for acquire, near
-	// 2.5 for renew, near
-	// 0 for release, near
-	// 21 for acquire, far
-	// 12 for renew, far
-	// 9 for release, far. A line marks 16: budget.
+	// The bars show “took” in milliseconds by operation.
+	// For “acquire, near”, the value is 4.
+	// For “renew, near”, the value is 2.5.
+	// For “release, near”, the value is 0.
+	// For “acquire, far”, the value is 21.
+	// For “renew, far”, the value is 12.
+	// For “release, far”, the value is 9.
+	// A horizontal line labelled “budget” is drawn at 16.
 }
 
 func abortFacets() (*plots.Figure, error) {

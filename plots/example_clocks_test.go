@@ -56,7 +56,8 @@ func ExampleSky() {
 	fmt.Println(strings.ReplaceAll(figure.Alt, ". ", ".\n"))
 	// Output:
 	// The sky plot shows 6 satellites.
-	// The fixes lie from −111 to 77.4 m east and from −64.8 to 89.8 m north of the receiver.
+	// The computed positions (fixes) lie from −111 to 77.4 m east of the receiver.
+	// They lie from −64.8 to 89.8 m north of it.
 	// 197 of 200 position fixes lie inside the predicted 95 % error ellipse.
 }
 

@@ -38,7 +38,7 @@ func ExampleCurves() {
 	}
 	fmt.Println(figure.Alt)
 	// Output:
-	// The chart shows messages an entry against processes N from 3 to 9. It has 6 points. It shows Lamport from 6 to 24. It shows Ricart–Agrawala from 4 to 16. A line shows 3(N − 1). A line shows 2(N − 1).
+	// The chart shows “messages an entry”. The x axis shows “processes N”, from 3 to 9. The chart has 6 points. For “Lamport”, the value goes from 6 to 24. For “Ricart–Agrawala”, the value goes from 4 to 16. A line shows 3(N − 1). A line shows 2(N − 1).
 }
 
 // overlapsBySkew draws how often two clients hold a lock at once against the error of their clocks' rate. Where it never
@@ -70,5 +70,5 @@ func ExampleCurves_logarithmic() {
 	_, limits, _ := strings.Cut(figure.Alt, "A line shows in proportion. ")
 	fmt.Println(strings.ReplaceAll(limits, "error of the clock's rate ", ""))
 	// Output:
-	// Open triangles are upper limits: no event was seen at 10 ppm (none), 10 ppm (1 s) and 100 ppm (1 s).
+	// Open triangles are upper limits, because no event was seen at 10 ppm (none), 10 ppm (1 s) and 100 ppm (1 s).
 }

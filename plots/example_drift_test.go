@@ -30,7 +30,7 @@ func ExampleDrift() {
 	// Output:
 	// All bars share one linear scale.
 	// They show writes that pass the expiry check although the lease is over.
-	// Intervals are in parentheses.
+	// Confidence intervals are in parentheses.
 	// If the clock is slow by 10,000 ppm and there is no margin, the count is 4 (1 to 10).
 	// If the clock is slow by 10,000 ppm and the margin is 31 ms, the count is 0.
 	// If the clock steps back and there is no margin, the count is 124 (102 to 146).

@@ -24,5 +24,5 @@ func ExampleECDF() {
 	}
 	fmt.Println(figure.Alt)
 	// Output:
-	// The chart shows the empirical distribution of both held [s] in a trial, with 95 % bands. For lease 3s (n = 150), the values have minimum 2.22, median 24, p99 46.3, and maximum 49.2. For lease 10s (n = 150), the values have minimum 0, median 18.7, p99 43.7, and maximum 49.1.
+	// The chart shows the distribution of “both held [s] in a trial”. The 95 % confidence bands come from the Dvoretzky–Kiefer–Wolfowitz inequality. The series “lease 3s” has 150 values, from 2.22 to 49.2. Its median is 24. Its p99 is 46.3. The series “lease 10s” has 150 values, from 0 to 49.1. Its median is 18.7. Its p99 is 43.7.
 }

@@ -29,13 +29,19 @@ func ExampleFailover() {
 	fmt.Println(strings.NewReplacer(". ", ".\n", "; ", ";\n").Replace(figure.Alt))
 	// Output:
 	// All bars share one linear scale.
-	// Intervals are in parentheses.
+	// Confidence intervals are in parentheses.
 	// Panel 1 shows writes that overwrite newer work.
-	// With no failover, the count is 0 for fencing and 0 for strict fencing.
-	// With lossy failover, the count is 26 (17 to 38) for fencing and 2 (0 to 7) for strict fencing.
-	// With consensus, the count is 0 for fencing and 0 for strict fencing.
+	// With no failover, the count is 0 for fencing.
+	// With no failover, the count is 0 for strict fencing.
+	// With lossy failover, the count is 26 (17 to 38) for fencing.
+	// With lossy failover, the count is 2 (0 to 7) for strict fencing.
+	// With consensus, the count is 0 for fencing.
+	// With consensus, the count is 0 for strict fencing.
 	// Panel 2 shows writes refused before their lease was due to end.
-	// With no failover, the count is 0 for fencing and 0 for strict fencing.
-	// With lossy failover, the count is 166 (132 to 212) for fencing and 317 (271 to 363) for strict fencing.
-	// With consensus, the count is 0 for fencing and 0 for strict fencing.
+	// With no failover, the count is 0 for fencing.
+	// With no failover, the count is 0 for strict fencing.
+	// With lossy failover, the count is 166 (132 to 212) for fencing.
+	// With lossy failover, the count is 317 (271 to 363) for strict fencing.
+	// With consensus, the count is 0 for fencing.
+	// With consensus, the count is 0 for strict fencing.
 }

@@ -51,7 +51,7 @@ func ExampleGraph() {
 	g.Edges = []graph.Edge{{From: 0, To: 1, Label: "5, 3"}, {From: 1, To: 0}}
 	figure, _ := plots.Graph(g)
 	fmt.Println(figure.Alt)
-	// Output: The graph's nodes are A; B. Edges: A→B 5, 3; B→A.
+	// Output: The graph has 2 nodes, named “A” and “B”. An arrow leads from “A” to “B”, with the label “5, 3”. An arrow leads from “B” to “A”.
 }
 
 func TestGraphsThatCannotBeDrawn(t *testing.T) {

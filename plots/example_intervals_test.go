@@ -32,7 +32,7 @@ func ExampleIntervals() {
 	}
 	fmt.Println(figure.Alt)
 	// Output:
-	// Rows with an interval each. published: 2 of 3 inside; outside longest pause [s] 40 (8 to 36). ours: 3 of 3 inside.
+	// Each row shows an interval. For “published”, the value is inside its interval in 2 of 3 rows. The value of “longest pause [s]” is 40, outside the interval 8 to 36. For “ours”, the value is inside its interval in 3 of 3 rows.
 }
 
 func init() { gallery = append(gallery, drawn{"intervals", claimed}) }

@@ -102,7 +102,7 @@ func ExampleLanes_Figure_vectors() {
 	}
 	fmt.Println(figure.Alt)
 	// Output:
-	// The timeline from 0 s to 0.023 s shows 6 events, in lanes named P1, P2, P3. The network delivers 2 messages and loses 0.
+	// The timeline from 0 s to 0.023 s shows 6 events. It has these lanes: P1, P2, P3. The network delivers 2 messages and loses 0.
 }
 
 func ExampleLanes_Figure_messages() {
@@ -113,5 +113,5 @@ func ExampleLanes_Figure_messages() {
 	}
 	fmt.Println(figure.Alt)
 	// Output:
-	// The timeline from 0 s to 0.058 s shows 27 events, in lanes named P1, P2, P3. The network delivers 9 messages and loses 1. The lanes show the start of 2 “critical section” spans and 1 “down” span. No two processes are in a critical section at once.
+	// The timeline from 0 s to 0.058 s shows 27 events. It has these lanes: P1, P2, P3. The network delivers 9 messages and loses 1. The lanes show the start of 2 “critical section” spans and 1 “down” span. No two processes are in a critical section at once.
 }

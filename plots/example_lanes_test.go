@@ -62,7 +62,7 @@ func ExampleLanes_Figure() {
 	}
 	fmt.Println(figure.Alt)
 	// Output:
-	// The timeline from 0.5 s to 12 s shows 16 events, in lanes named lock service, C1, C2, store. The store applies 1 write under a valid lease and 1 without one. It refuses 0 writes. At 10.535 s the write of C1 with token 1 is applied although its lease is over, and destroys the work of C2. In one race there are two or more holders at once, for 2 s.
+	// The timeline from 0.5 s to 12 s shows 16 events. It has these lanes: lock service, C1, C2, store. The store applies 1 write under a valid lease and 1 without one. It refuses 0 writes. At 10.535 s, a write by C1 (token 1) is applied although its lease is over. That write destroys the work of C2. For 2 s, the lock has two or more holders at once.
 }
 
 func ExampleNewLanes() {
@@ -110,12 +110,12 @@ func ExampleLanes_Pages() {
 	}
 	for _, page := range pages {
 		_, height, _ := page.Size()
-		names, _, _ := strings.Cut(page.Alt, ". ")
+		names, _, _ := strings.Cut(page.Alt, ". The store")
 		fmt.Printf("%s, %.1f in: %s\n", page.Title, float64(height/vg.Inch), names)
 	}
 	// Output:
-	// Unlocked writes: three applied, three refused. 21 writes with a valid lease are applied (1 of 2), 6.0 in: The timeline from 1.503 s to 59.418 s shows 191 events, in lanes named lock service, C1, C2, C3, C4, C5, C6, C7, C8, C9, C10, store
-	// Unlocked writes: three applied, three refused. 21 writes with a valid lease are applied (2 of 2), 4.6 in: The timeline from 1.503 s to 59.418 s shows 166 events, in lanes named lock service, C11, C12, C13, C14, C15, C16, store
+	// Three unlocked writes are applied, three refused. 21 writes with a lease are applied (1 of 2), 6.0 in: The timeline from 1.503 s to 59.418 s shows 191 events. It has these lanes: lock service, C1, C2, C3, C4, C5, C6, C7, C8, C9, C10, store
+	// Three unlocked writes are applied, three refused. 21 writes with a lease are applied (2 of 2), 4.6 in: The timeline from 1.503 s to 59.418 s shows 166 events. It has these lanes: lock service, C11, C12, C13, C14, C15, C16, store
 }
 
 // Lanes are a plotter of gonum's.

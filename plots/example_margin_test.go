@@ -33,24 +33,28 @@ func ExampleMargin() {
 	}
 	fmt.Println(strings.NewReplacer(". ", ".\n", "; ", ";\n", ", ", ",\n").Replace(figure.Alt))
 	// Output:
-	// The chart shows cost and damage.
-	// The x axis shows the safety margin of the check (s),
-	// on a lease of 3 s,
-	// from 0 to 2.5.
+	// The chart shows what a safety margin costs and how much damage remains.
+	// The x axis shows “safety margin of the check (s),
+	// on a lease of 3 s”.
+	// The margin runs from 0 to 2.5.
 	// As the margin grows,
 	// the share of writes stopped goes from 26 % to 94 %.
-	// The share of writes that destroy newer work goes from 0.43 % to 0.020 %.
+	// As the margin grows,
+	// the share of writes that destroy newer work goes from 0.43 % to 0.020 %.
 	// With no protection,
 	// the share of writes stopped is 0 %.
-	// The share of writes that destroy newer work is 16 %.
+	// With no protection,
+	// the share of writes that destroy newer work is 16 %.
 	// With fencing,
 	// the share of writes stopped is 17 %.
-	// The share of writes that destroy newer work is 0 of 10,084.
+	// With fencing,
+	// the share of writes that destroy newer work is zero (0 of 10,084 writes).
 	// The shaded area shows aborted writes that would have been in time.
 	// They are 66 % of all attempts at the largest margin.
 	// At the chosen margin of 500 ms,
 	// the share of writes stopped is 36 %.
-	// The share of writes that destroy newer work is 0.35 %.
+	// At the chosen margin of 500 ms,
+	// the share of writes that destroy newer work is 0.35 %.
 	// Marks show the margins of Redlock 32 ms,
 	// CockroachDB clock 100 ms,
 	// CockroachDB 500 ms,
@@ -87,19 +91,19 @@ func ExampleMargin_postures() {
 	// As the margin grows,
 	// the share of writes stopped goes from 26 % to 94 % with expiry check.
 	// It goes from 26 % to 94 % with check and fencing.
-	// The value of unlocked writes applied (per trial) goes from 0.425 to 0.025 with expiry check.
+	// As the margin grows,
+	// the value of unlocked writes applied (per trial) goes from 0.425 to 0.025 with expiry check.
 	// It goes from 0.4 to 0.025 with check and fencing.
-	// The value of lost updates (per trial) goes from 0.1 to 0 with expiry check.
+	// As the margin grows,
+	// the value of lost updates (per trial) goes from 0.1 to 0 with expiry check.
 	// It goes from 0.05 to 0 with check and fencing.
-	// 40 trials,
-	// seeds 1 to 40;
-	// rmw true;
+	// 40 trials (seeds 1 to 40) used rmw true;
 	// fence 0.5.0.
-	// Bands are 95 % intervals;
-	// open triangles mark upper limits where no event was seen.
-	// The chosen margin of 600 ms was not measured;
-	// the values at it are interpolated;
-	// the nearest measured is 500 ms.
+	// Bands are 95 % intervals.
+	// Open triangles mark upper limits where no event was seen.
+	// The chosen margin of 600 ms was not measured.
+	// Its values are interpolated.
+	// The nearest measured margin is 500 ms.
 	// A band that is cut off continues below the axis.
 }
 

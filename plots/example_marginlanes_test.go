@@ -39,15 +39,17 @@ func ExampleMarginLanes_Figure() {
 	fmt.Println(strings.ReplaceAll(figure.Alt, ". ", ".\n"))
 	// Output:
 	// Margin 1.5s stops the unlocked write, and aborts 1 good write
-	// Lanes at margin 1.5s.
-	// Newer work destroyed: 0.
-	// Unlocked writes aborted: 1.
-	// Good writes aborted: 1.
-	// Client 3 checks at 16.355 s with 0.755 s left: unlocked write aborted.
-	// Client 1 checks at 18.368 s with 1.742 s left: write lands in time.
-	// Client 2 checks at 18.937 s with 2.472 s left: write lands in time.
-	// Client 1 checks at 22.53 s with 1.252 s left: good write aborted.
-	// Store: newer work saved (at 19.48 s).
+	// With margin 1.5s, newer work is destroyed by 0 writes.
+	// Clients abort 1 unlocked write and 1 good write.
+	// Client 3 checks its lease at 16.355 s, with 0.755 s left.
+	// The outcome is “unlocked write aborted”.
+	// Client 1 checks its lease at 18.368 s, with 1.742 s left.
+	// The outcome is “write lands in time”.
+	// Client 2 checks its lease at 18.937 s, with 2.472 s left.
+	// The outcome is “write lands in time”.
+	// Client 1 checks its lease at 22.53 s, with 1.252 s left.
+	// The outcome is “good write aborted”.
+	// The lane “Store” says “newer work saved” at 19.48 s.
 	// In 150 trials: 63 % of all writes aborted, 5 writes destroy newer work.
 }
 

@@ -39,5 +39,5 @@ func ExamplePanels() {
 	}
 	fmt.Println(figure.Alt)
 	// Output:
-	// (a) messages. The chart shows messages an entry against processes N from 3 to 9. It has 6 points. It shows central 3. It shows ring from 1.5 to 4.5. (b) delay. The chart shows delay [ms] against processes N from 3 to 9. It has 6 points. It shows central from 20.4 to 20.3, minimum 20.1. It shows ring from 1530 to 4480.
+	// (a) messages. The chart shows “messages an entry”. The x axis shows “processes N”, from 3 to 9. The chart has 6 points. For “central”, the value is 3. For “ring”, the value goes from 1.5 to 4.5. (b) delay. The chart shows “delay” in milliseconds. The x axis shows “processes N”, from 3 to 9. The chart has 6 points. For “central”, the value goes from 20.4 to 20.3, with a minimum of 20.1. For “ring”, the value goes from 1530 to 4480.
 }

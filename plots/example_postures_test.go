@@ -28,14 +28,14 @@ func ExamplePostures() {
 	}
 	fmt.Println(strings.NewReplacer(". ", ".\n", "; ", ";\n").Replace(figure.Alt))
 	// Output:
-	// The chart has one stacked bar per posture.
+	// The chart has one stacked bar for each kind of protection.
 	// Its heading is “What becomes of 427 writes that would arrive without a lease”.
-	// With no protection, 243 destroy newer work (interval 224 to 262).
+	// With no protection, 243 of these writes destroy newer work (confidence interval 224 to 262).
 	// The store also applies 184 writes harmlessly.
-	// With expiry check, 4 destroy newer work (interval 1 to 10).
+	// With expiry check, 4 of these writes destroy newer work (confidence interval 1 to 10).
 	// The store also applies 27 writes harmlessly.
 	// Clients abort 396 writes.
-	// With fencing, none destroys newer work.
+	// With fencing, none of these writes destroys newer work.
 	// The store also applies 167 writes harmlessly.
 	// The store refuses 260 writes.
 }

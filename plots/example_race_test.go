@@ -37,11 +37,20 @@ func ExampleRace_Figure() {
 	fmt.Println(strings.ReplaceAll(figure.Alt, ". ", ".\n"))
 	// Output:
 	// Client 1 wakes up after its lock expired and destroys newer work; a fence prevents it
-	// Lock service: Client 1 has the lock, token 1 (0.5 s to 3.5 s); Client 2 has the lock, token 2 (3.5 s to 5.535 s).
-	// Client 1: works (0.5 s to 1.5 s); paused (1.5 s to 3.5 s); its lock expired (3.5 s to 9.5 s); thinks it has the lock (9.5 s to 10.535 s).
-	// Client 2: works (3.5 s to 5.535 s).
-	// Store, no fence: older work (0.5 s to 5.535 s); work of client 2 (5.535 s to 10.535 s); work of client 1 (10.535 s to 12.542 s); newer work destroyed here (at 10.535 s).
-	// Store, fenced: older work (0.5 s to 5.535 s); work of client 2 (5.535 s to 12.542 s); refused: token 1 is older than 2 (at 10.535 s).
+	// From 0.5 s to 3.5 s, the lane “Lock service” shows “Client 1 has the lock, token 1”.
+	// From 3.5 s to 5.535 s, it shows “Client 2 has the lock, token 2”.
+	// From 0.5 s to 1.5 s, the lane “Client 1” shows “works”.
+	// From 1.5 s to 3.5 s, it shows “paused”.
+	// From 3.5 s to 9.5 s, it shows “its lock expired”.
+	// From 9.5 s to 10.535 s, it shows “thinks it has the lock”.
+	// From 3.5 s to 5.535 s, the lane “Client 2” shows “works”.
+	// From 0.5 s to 5.535 s, the lane “Store, no fence” shows “older work”.
+	// From 5.535 s to 10.535 s, it shows “work of client 2”.
+	// From 10.535 s to 12.542 s, it shows “work of client 1”.
+	// At 10.535 s, it says “newer work destroyed here”.
+	// From 0.5 s to 5.535 s, the lane “Store, fenced” shows “older work”.
+	// From 5.535 s to 12.542 s, it shows “work of client 2”.
+	// At 10.535 s, it says “refused: token 1 is older than 2”.
 }
 
 func init() {
@@ -70,8 +79,9 @@ func TestRaceSaysWhatHappens(t *testing.T) {
 			"Client 3 wakes up after its lock expired and writes; the store refuses it",
 			"refused: its lock expired"},
 		{939, 115 * time.Second, []lease.Posture{lease.Unprotected, lease.Fencing}, "A write of client 3 arrives after its lock expired",
-			"Store, fenced: older work (115.782 s to 118.962 s); work of client 3 (118.962 s to 119.599 s); " +
-				"written without the lock (at 118.962 s)"},
+			"From 115.782 s to 118.962 s, the lane “Store, fenced” shows “older work”. " +
+				"From 118.962 s to 119.599 s, it shows “work of client 3”. " +
+				"At 118.962 s, it says “written without the lock”"},
 	} {
 		p := lease.Default()
 		var runs []*trace.Log
@@ -158,7 +168,7 @@ func TestRaceWithManyPauses(t *testing.T) {
 			t.Fatal(err)
 		}
 		figure, err := plots.Race{}.Figure(log)
-		if err == nil && (len(figure.Alt) > 1500 || !strings.Contains(figure.Alt, ": …; ")) {
+		if err == nil && (len(figure.Alt) > 2200 || !strings.Contains(figure.Alt, "Only the end of")) {
 			t.Errorf("seed %d: %d characters: %.300s", seed, len(figure.Alt), figure.Alt)
 		}
 		if err == nil {
@@ -193,7 +203,7 @@ func TestRaceShowsALostUpdateOnlyAfterARead(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, words := range []string{"Client 2:", "work of client 2 (10.704 s", "update of client 2 lost"} {
+		for _, words := range []string{"“Client 2”", "“work of client 2”", "update of client 2 lost"} {
 			if strings.Contains(figure.Alt, words) != reads {
 				t.Errorf("reads = %v: want %q only with reads, got %q", reads, words, figure.Alt)
 			}

@@ -30,11 +30,21 @@ func ExampleSources() {
 	fmt.Println(strings.NewReplacer(". ", ".\n", "; ", ";\n").Replace(damage))
 	// Output:
 	// All bars share one linear scale.
-	// Intervals are in parentheses.
+	// Confidence intervals are in parentheses.
 	// Panel 1 shows writes that destroy newer work.
-	// With pauses, the count is 241 (222 to 260) for no protection, 4 (1 to 10) for expiry check and 0 for fencing.
-	// With delay, the count is 0 (0 to 3) for no protection, 0 (0 to 3) for expiry check and 0 for fencing.
-	// With clock steps, the count is 0 (0 to 3) for no protection, 0 (0 to 3) for expiry check and 0 for fencing.
-	// With clock drift, the count is 0 (0 to 3) for no protection, 0 (0 to 3) for expiry check and 0 for fencing.
-	// With the faults together, the count is 243 (224 to 262) for no protection, 4 (1 to 10) for expiry check and 0 for fencing
+	// With pauses, the count is 241 (222 to 260) for no protection.
+	// With pauses, the count is 4 (1 to 10) for expiry check.
+	// With pauses, the count is 0 for fencing.
+	// With delay, the count is 0 (0 to 3) for no protection.
+	// With delay, the count is 0 (0 to 3) for expiry check.
+	// With delay, the count is 0 for fencing.
+	// With clock steps, the count is 0 (0 to 3) for no protection.
+	// With clock steps, the count is 0 (0 to 3) for expiry check.
+	// With clock steps, the count is 0 for fencing.
+	// With clock drift, the count is 0 (0 to 3) for no protection.
+	// With clock drift, the count is 0 (0 to 3) for expiry check.
+	// With clock drift, the count is 0 for fencing.
+	// With the faults together, the count is 243 (224 to 262) for no protection.
+	// With the faults together, the count is 4 (1 to 10) for expiry check.
+	// With the faults together, the count is 0 for fencing
 }

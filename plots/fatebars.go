@@ -230,20 +230,20 @@ func (b *fateBars) note(interval string) string {
 			good = "Good writes would have arrived under a valid lease"
 		}
 		if bar.damage.limited() {
-			brackets = "In brackets: " + interval + "s"
+			brackets = "Brackets show " + interval + "s"
 		}
 	}
 	return sentences(brackets, good)
 }
 
 func (b *fateBars) alt() string {
-	parts := []string{"The chart has one stacked bar per posture",
+	parts := []string{"The chart has one stacked bar for each kind of protection",
 		"Its heading is “" + b.subtitle + "”"}
 	for _, bar := range b.bars {
 		name, number, does := b.heading(bar)
-		damage := "With " + name + ", " + number + " " + does
+		damage := "With " + name + ", " + number + " of these writes " + does
 		if bar.damage.limited() {
-			damage += " (interval " + total(bar.damage.low) + " to " + total(bar.damage.high) + ")"
+			damage += " (confidence interval " + total(bar.damage.low) + " to " + total(bar.damage.high) + ")"
 		}
 		parts = append(parts, damage)
 		for part := partHarmless; part < numWriteParts; part++ {

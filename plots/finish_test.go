@@ -116,7 +116,8 @@ func TestItalicsAreForLabelsAndNotForData(t *testing.T) {
 	f := frame.Must(leases().With(frame.Strings("kind", slices.Repeat([]string{`\it{a}`}, 27))))
 	figure := frame.Must(plots.Curves{X: "margin_ms", Y: "lost", By: "kind", XLabel: `margin \it{δ}`}.Figure(f))
 	svg := string(bytesOf(t, figure, "svg"))
-	if strings.Count(svg, "font-style:italic") != 1 || !strings.Contains(svg, `>\it{a}<`) || !strings.Contains(figure.Alt, "margin δ ") {
+	if strings.Count(svg, "font-style:italic") != 1 || !strings.Contains(svg, `>\it{a}<`) ||
+		!strings.Contains(figure.Alt, "“margin δ”") {
 		t.Errorf("%d italics; %s", strings.Count(svg, "font-style:italic"), figure.Alt)
 	}
 }
@@ -218,12 +219,12 @@ func TestAFinishWithoutAPlaceIsRefused(t *testing.T) {
 
 func TestCaptionsGoFromLeftToRight(t *testing.T) {
 	for want, ys := range map[string][]float64{
-		"y: from 86.5 to 18.9.":          {18.9, 40, 86.5},
-		"y: from 1 to 2, maximum 9.":     {2, 9, 1},
-		"y: 3 at both ends, minimum 0.5": {3, 0.5, 3},
+		"goes from 86.5 to 18.9.":                  {18.9, 40, 86.5},
+		"goes from 1 to 2, with a maximum of 9.":   {2, 9, 1},
+		"is 3 at both ends, with a minimum of 0.5": {3, 0.5, 3},
 	} {
 		figure := frame.Must(plots.Curves{X: "x", Y: "y", Joined: true}.Figure(frameOf(t, map[string][]float64{"x": {3, 2, 1}, "y": ys})))
-		if !strings.HasPrefix(strings.ToLower(figure.Caption), want) {
+		if !strings.HasPrefix(strings.ToLower(figure.Caption), "the chart shows “y”. the value "+want) {
 			t.Errorf("got %q, want %q", figure.Caption, want)
 		}
 	}

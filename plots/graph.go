@@ -1,18 +1,17 @@
 package plots
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
 	"fence/fencekit/graph"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/scene"
 )
@@ -59,12 +58,26 @@ func Graph(graphs ...*graph.Graph) (*Figure, error) {
 func graphAlt(g *graph.Graph) string {
 	const mostNamed = 30
 	if len(g.Edges) > mostNamed {
-		return fmt.Sprintf("A graph of %d nodes and %d edges.", len(g.Nodes), len(g.Edges))
+		return fmt.Sprintf("The graph has %d nodes and %d arrows.", len(g.Nodes), len(g.Edges))
 	}
-	nodes := sliceutil.Map(g.Nodes, func(n graph.Node) string { return strings.TrimSpace(n.Name + " " + n.Note) })
-	edges := sliceutil.Map(g.Edges, func(e graph.Edge) string { return strings.TrimSpace(g.Name(e) + " " + e.Label) })
-	return fmt.Sprintf("The graph's nodes are %s. Edges: %s.",
-		strings.Join(nodes, "; "), cmp.Or(strings.Join(edges, "; "), "none"))
+	names := sliceutil.Map(g.Nodes, func(n graph.Node) string { return "“" + n.Name + "”" })
+	parts := []string{"The graph has " + counted(len(names), "node") + ", named " + textutil.Join(names, "and")}
+	for i, n := range g.Nodes {
+		if n.Note != "" {
+			parts = append(parts, "Node "+names[i]+" has the note “"+n.Note+"”")
+		}
+	}
+	for _, e := range g.Edges {
+		text := "An arrow leads from " + names[e.From] + " to " + names[e.To]
+		if e.Label != "" {
+			text += ", with the label “" + e.Label + "”"
+		}
+		parts = append(parts, text)
+	}
+	if len(g.Edges) == 0 {
+		parts = append(parts, "There are no arrows")
+	}
+	return sentences(parts...)
 }
 
 // graphBody is a graph with the order of its nodes.

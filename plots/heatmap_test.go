@@ -104,7 +104,8 @@ func TestZeroAndMissingCellsAreSaid(t *testing.T) {
 	if count["0"] != 6 || count["no value"] != 1 { // five cells and the legend
 		t.Errorf("got %d zeros and %d of the sample of no value, want 6 and 1", count["0"], count["no value"])
 	}
-	for _, want := range []string{"5 of 15 cells are 0.", "1 of 15 cells has no value.", "to 480 at rate 4 1/min, service pessimistic"} {
+	for _, want := range []string{"5 of 15 cells are 0.", "1 of 15 cells has no value.",
+		"highest is 480 at rate 4 1/min, service pessimistic"} {
 		if !strings.Contains(figure.Alt, want) {
 			t.Errorf("got %q, want %q in it", figure.Alt, want)
 		}

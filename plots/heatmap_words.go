@@ -22,14 +22,13 @@ func (h *heatmap) describe(c *chart.Chart) (caption, alt string) {
 
 	span := func(a chart.Axis) string {
 		cells := a.CellValues()
-		return fmt.Sprintf("%s (%s to %s)", a.Label, a.Prose(cells[0]), a.Prose(cells[len(cells)-1]))
+		return fmt.Sprintf("%s, from %s to %s", quotedLabel(a), a.Prose(cells[0]), a.Prose(cells[len(cells)-1]))
 	}
-	what := "The heat map covers " + span(c.X) + " and " + span(c.Y)
+	what := "The x axis shows " + span(c.X) + ". The y axis shows " + span(c.Y)
 	if c.Colors.Log {
-		what += ", coloured by the logarithm"
+		what += ". Cells are coloured by the logarithm of their value"
 	}
-	parts := []string{what, "It shows " + uncapitalized(lead),
-		flagged, h.baseline.Sentence(), contours}
+	parts := []string{what, lead, flagged, h.baseline.Sentence(), contours}
 	unseen := sliceutil.Count(h.all(), h.unseen)
 	of := " of " + counted(h.cellCount(), "cell")
 	if n := sliceutil.Count(h.values, func(v float64) bool { return v == 0 }) - unseen; n > 0 {
@@ -61,14 +60,14 @@ func (h *heatmap) flagSentence(c *chart.Chart) string {
 
 // lead gives the smallest and the largest value, and where they are.
 func (h *heatmap) lead(c *chart.Chart) string {
-	label := textutil.Capitalize(c.Colors.Label)
+	label := "The heat map shows " + quotedLabel(c.Colors.Axis)
 	if len(h.values) == 0 && len(h.limits) > 0 {
-		return label + ": no cell has an estimate; the largest upper limit is " +
+		return label + ". No cell has an estimate. The largest upper limit is " +
 			limitProse(c.Colors.Axis, slices.Max(h.limits))
 	}
 	rows := h.rowsOf(measured, false, h.all())
 	if rows == nil {
-		return label + ": no cell has a measured value"
+		return label + ". No cell has a measured value"
 	}
 	if len(h.limits) > 0 || len(rows) < len(h.values) {
 		label += ", where there is an estimate"
@@ -84,12 +83,12 @@ func (h *heatmap) lead(c *chart.Chart) string {
 	}
 	switch {
 	case least < most:
-		return fmt.Sprintf("%s. Values range from %s %s to %s %s",
+		return fmt.Sprintf("%s. The lowest value is %s %s. The highest is %s %s",
 			label, prose(least), place(least), prose(most), place(most))
 	case len(rows) < h.cellCount():
-		return label + ": " + prose(least) + " in every cell that has a value"
+		return label + ". The value is " + prose(least) + " in every cell that has a value"
 	}
-	return label + ": " + prose(least) + " in every cell"
+	return label + ". The value is " + prose(least) + " in every cell"
 }
 
 // cellOf names the first cell that has a value.

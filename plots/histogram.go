@@ -186,7 +186,7 @@ func wholeBins(sorted []float64) (edges []float64, rule string) {
 	if edges[len(edges)-1] < high { // the half that was taken away
 		edges = append(edges, edges[len(edges)-1]+width)
 	}
-	return edges, "bins of " + numfmt.Fixed(width, 0) + " whole numbers, by Freedman and Diaconis, rounded up"
+	return edges, "bins of " + numfmt.Fixed(width, 0) + " whole numbers, rounded up from the Freedman–Diaconis rule"
 }
 
 // freedmanDiaconis returns bins by the rule of Freedman and Diaconis, "On the histogram as a density estimator" (1981).
@@ -196,10 +196,10 @@ func freedmanDiaconis(sorted []float64) (edges []float64, rule string) {
 		half := math.Max(math.Abs(low)/20, 0.5)
 		return []float64{low - half, low + half}, "one bin, since all values are equal"
 	}
-	width, rule := fdWidth(sorted), "by Freedman and Diaconis, rounded up"
+	width, rule := fdWidth(sorted), "rounded up from the Freedman–Diaconis rule"
 	if width == 0 {
 		width = (high - low) / (1 + math.Ceil(math.Log2(float64(len(sorted)))))
-		rule = "by Sturges, rounded up, since half of the values are equal"
+		rule = "rounded up from Sturges' rule, since half of the values are equal"
 	}
 	width, _ = chart.NiceStep(width)
 	width = fewer(width, high-low)
@@ -418,7 +418,8 @@ func (h histogram) rugs() int {
 
 func (h histogram) describe(c *chart.Chart) (caption, alt string) {
 	x := c.X.Prose
-	alt = fmt.Sprintf("Histogram of %s in %s from %s to %s, %s.", c.X.Label, counted(len(h.edges)-1, "bin"),
+	alt = fmt.Sprintf("The histogram shows %s. It has %s from %s to %s. It uses %s.",
+		quotedLabel(c.X), counted(len(h.edges)-1, "bin"),
 		x(h.edges[0]), x(h.edges[len(h.edges)-1]), h.rule)
 	for i, g := range h.groups {
 		heights := h.heights(i)
@@ -429,13 +430,13 @@ func (h histogram) describe(c *chart.Chart) (caption, alt string) {
 		} else if h.uneven() {
 			unit = "values"
 		}
-		alt += fmt.Sprintf(" Of %s, n = %s, from %s to %s, median %s; the highest bin, %s to %s, has %s %s.", g.name,
-			numfmt.Fixed(float64(len(g.sorted)), 0), x(g.sorted[0]), x(g.sorted[len(g.sorted)-1]), x(g.quantile(0.5)),
+		alt += fmt.Sprintf(" %s. Its median is %s. Its highest bin, %s to %s, has %s %s.",
+			g.rangeSentence(c.X), x(g.quantile(0.5)),
 			x(h.edges[most]), x(h.edges[most+1]), numfmt.Prose(heights[most]), unit+h.perUnit())
 	}
 	rule := h.rule
 	if c.X.InUnit(1) != 1 && h.unit != "" {
 		rule += " (widths in " + h.unit + ")"
 	}
-	return sentences(medians(h.groups, c.X), h.source, sizes(h.groups)+"; "+rule, h.density()), alt
+	return sentences(medians(h.groups, c.X), h.source, sizes(h.groups), "The histogram uses "+rule, h.density()), alt
 }

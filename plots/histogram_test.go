@@ -115,7 +115,7 @@ func TestBinsBeginAtDecimals(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"in 5 bins from 0.3 to 0.8", "the highest bin, 0.3 to 0.4, has 2 values"} {
+	for _, want := range []string{"has 5 bins from 0.3 to 0.8", "Its highest bin, 0.3 to 0.4, has 2 values"} {
 		if !strings.Contains(figure.Alt, want) {
 			t.Errorf("got %q, want %q in it", figure.Alt, want)
 		}
@@ -133,15 +133,17 @@ func TestRulesOfBins(t *testing.T) {
 		want string
 	}{
 		// IQR 500, n^(1/3) 10: width 100.
-		{"Freedman–Diaconis", floats(many...), "in 10 bins from 0 to 1000, bins of 100, by Freedman and Diaconis"},
+		{"Freedman–Diaconis", floats(many...),
+			"has 10 bins from 0 to 1000. It uses bins of 100, rounded up from the Freedman–Diaconis rule"},
 		{"integers", frame.Must(frame.New(frame.Ints("x", []int64{3, 5, 5}))),
-			"in 3 bins from 2.5 to 5.5, one bin for each whole number"},
+			"has 3 bins from 2.5 to 5.5. It uses one bin for each whole number"},
 		{"wide integers", frame.Must(frame.New(frame.Ints("x", wide))), "bins of 100 whole numbers"},
 		{"equal", floats(4, 4, 4), "one bin, since all values are equal"},
-		{"no middle half", floats(1, 1, 1, 1, 1, 1, 1, 9), "by Sturges"},
-		{"capped", floats(append(many[:100:100], 1e6)...), "bins of 20,000, by Freedman and Diaconis"},
+		{"no middle half", floats(1, 1, 1, 1, 1, 1, 1, 9), "from Sturges"},
+		{"capped", floats(append(many[:100:100], 1e6)...),
+			"bins of 20,000, rounded up from the Freedman–Diaconis rule"},
 		{"durations", frame.Must(frame.New(frame.Durations("x", []time.Duration{time.Second, 3 * time.Second}))),
-			"Histogram of x (ms) in"},
+			"shows “x” in milliseconds"},
 	} {
 		figure, err := plots.Histogram{Column: "x"}.Figure(c.f)
 		if err != nil {
@@ -256,7 +258,8 @@ func TestOneValueInOneBin(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := "Histogram of x in 1 bin from 0 to 2, 1 bin as given. Of (empty), n = 1, from 1 to 1, median 1; the highest bin, " +
+	want := "The histogram shows “x”. It has 1 bin from 0 to 2. It uses 1 bin as given. " +
+		"The series “(empty)” has 1 value, from 1 to 1. Its median is 1. Its highest bin, " +
 		"0 to 2, has 1 value."
 	if figure.Alt != want {
 		t.Errorf("got %q, want %q", figure.Alt, want)

@@ -94,7 +94,7 @@ func TestPosturesAreNotPooled(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for pooled, want := range map[bool]string{false: "n = 20", true: "n = 60"} {
+	for pooled, want := range map[bool]string{false: "has 20 values", true: "has 60 values"} {
 		ecdf, err := plots.ECDF{Column: "both_held_ms", Pooled: pooled}.Figure(trials)
 		if err != nil {
 			t.Fatal(err)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"strings"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
@@ -12,7 +11,6 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/sliceutil"
-	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 	"fence/plots/internal/numfmt"
@@ -126,15 +124,13 @@ func (d intervalRows) alt() string {
 		var outside []string
 		for i, v := range dots {
 			if where := d.at(i, v); math.IsNaN(where) || where < 0 || where > 1 {
-				outside = append(outside, fmt.Sprintf("%s %s (%s to %s)", d.names[i], numfmt.Prose(v),
-					numfmt.Prose(d.lows[i]), numfmt.Prose(d.highs[i])))
+				outside = append(outside,
+					fmt.Sprintf("The value of “%s” is %s, outside the interval %s to %s", d.names[i], numfmt.Prose(v),
+						numfmt.Prose(d.lows[i]), numfmt.Prose(d.highs[i])))
 			}
 		}
-		text := fmt.Sprintf("%s: %d of %d inside", d.series[k], len(dots)-len(outside), len(dots))
-		if len(outside) > 0 {
-			text += "; outside " + textutil.Join(outside, "and")
-		}
-		out = append(out, text)
+		out = append(out, forName(d.series[k])+fmt.Sprintf("the value is inside its interval in %d of %s",
+			len(dots)-len(outside), counted(len(dots), "row")), sentences(outside...))
 	}
-	return canvas.PlainText("Rows with an interval each. " + strings.Join(out, ". ") + ".")
+	return canvas.PlainText("Each row shows an interval. " + sentences(out...))
 }

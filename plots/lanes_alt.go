@@ -22,7 +22,7 @@ func (l *Lanes) alt(charts *chartOnce) string {
 	if w.ByOrder && !l.base.Incident {
 		over = fmt.Sprintf("from event #%d to event #%d", w.First, w.Last)
 	}
-	text := fmt.Sprintf("The timeline %s shows %s, in lanes named %s.", over, counted(w.Drawn, "event"),
+	text := fmt.Sprintf("The timeline %s shows %s. It has these lanes: %s.", over, counted(w.Drawn, "event"),
 		scene.ListNames(sliceutil.Map(l.laneNames(), l.called)))
 	if w.More > 0 {
 		text += fmt.Sprintf(" %s after that are not drawn.", counted(w.More, "event"))
@@ -36,10 +36,14 @@ func (l *Lanes) alt(charts *chartOnce) string {
 		text += " " + charts.plain().Backwards()
 	}
 	for _, r := range l.base.Rules {
-		text += " " + strings.TrimSuffix("A line at "+w.When(r.At)+": "+canvas.PlainText(r.Label), ": ") + "."
+		text += " A line is drawn at " + w.When(r.At)
+		if r.Label != "" {
+			text += ", with the label “" + canvas.PlainText(r.Label) + "”"
+		}
+		text += "."
 	}
 	for _, n := range l.base.Notes {
-		text += fmt.Sprintf(" Note on %s at %s: %s.", l.called(n.Actor), w.When(n.At), canvas.PlainText(n.Text))
+		text += fmt.Sprintf(" A note on %s at %s says “%s”.", l.called(n.Actor), w.When(n.At), canvas.PlainText(n.Text))
 	}
 	return canvas.Literal(text)
 }
@@ -60,12 +64,12 @@ func (l *Lanes) staleWrite(w *scene.Window) string {
 		done = "is applied although its lease is over"
 	}
 	if victims[i] != "" {
-		done += ", and destroys the work of " + l.called(victims[i])
+		done += ". That write destroys the work of " + l.called(victims[i])
 	}
 	if x.Token != "" {
-		done = "with token " + x.Token + " " + done
+		done = "(token " + x.Token + ") " + done
 	}
-	return fmt.Sprintf("At %s the write of %s %s.", w.When(x.At), l.called(x.By), done)
+	return fmt.Sprintf("At %s, a write by %s %s.", w.When(x.At), l.called(x.By), done)
 }
 
 // leaseAlt describes what happened to the writes, and when several clients believed that they held the lock.
@@ -94,8 +98,8 @@ func (l *Lanes) leaseAlt(w *scene.Window) string {
 	case long == 0: // the log ends there
 		return text + fmt.Sprintf(" From %s on, there are two or more holders at once.", w.When(last))
 	case races == 1:
-		return text + fmt.Sprintf(" In one race there are two or more holders at once, for %s.", scene.Briefly(long))
+		return text + fmt.Sprintf(" For %s, the lock has two or more holders at once.", scene.Briefly(long))
 	}
-	return text + fmt.Sprintf(" In %d races there are two or more holders at once, for %s in all.", races,
+	return text + fmt.Sprintf(" On %d occasions the lock has two or more holders at once, for %s in all.", races,
 		scene.Briefly(long))
 }

@@ -109,13 +109,15 @@ func TestLeaseLanesNameEveryMarkWithoutOverlap(t *testing.T) {
 func TestTheTitleOfLeaseLanesCountsAsTheEngineDoes(t *testing.T) {
 	number := func(title, before string) int64 {
 		var sum int64
-		for _, m := range regexp.MustCompile(`(\w+) (?:writes? with a valid lease \w+ )?(?:`+before+`)`).
+		for _, m := range regexp.MustCompile(`(\w+) (?:unlocked writes? |writes? with a lease |more )?(?:is |are )?(?:`+
+			before+`)`).
 			FindAllStringSubmatch(strings.ToLower(title), -1) {
 			n, _ := strconv.Atoi(m[1])
 			sum += int64(max(n, slices.Index(strings.Fields("- one two three four five six seven eight nine"), m[1])))
 		}
 		return sum
 	}
+	counting := regexp.MustCompile(`^\w+ unlocked write[^.]*(\. \w+ more [^.]*)?`)
 	compared := 0
 	for seed := range uint64(fewer(200, 40)) {
 		p, posture := variedRun(seed)
@@ -126,13 +128,12 @@ func TestTheTitleOfLeaseLanesCountsAsTheEngineDoes(t *testing.T) {
 		counts := lease.Judge(lease.Serve(s, false), posture, p.Margin)
 		story := trace.ReadStory(log)
 		cut := int64(len(story.Arrivals)+len(story.Aborts)) != counts[lease.Sent]+counts[lease.Aborted]
-		if cut || !strings.HasPrefix(title,
-			"Unlocked writes: ") { // the engine leaves out attempts that the horizon cuts
+		if cut || !counting.MatchString(title) { // the engine leaves out attempts that the horizon cuts
 			continue
 		}
-		late, _, _ := strings.Cut(title, ". ")
+		late := counting.FindString(title)
 		destroyed := number(late, "destroy")
-		got := [4]int64{destroyed, destroyed + number(late, "applied|more applied"), number(title, "refused"),
+		got := [4]int64{destroyed, destroyed + number(late, "applied"), number(title, "refused"),
 			number(title, "aborted")}
 		want := [4]int64{counts[lease.NewerOverwritten], counts[lease.UnlockedApplied], counts[lease.Refused],
 			counts[lease.Aborted]}

@@ -165,7 +165,7 @@ func TestLanesNameNoTokenWhereALockHasNone(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := "the write of A is applied although"; !strings.Contains(figure.Caption, want) {
+	if want := "a write by A is applied although"; !strings.Contains(figure.Caption, want) {
 		t.Errorf("caption %q, want %q in it", figure.Caption, want)
 	}
 }
@@ -181,12 +181,13 @@ func TestLanesSayWhereTheyComeFrom(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const title = "Unlocked writes: seven applied, one refused. 17 writes with a valid lease are applied"
+	const title = "Seven unlocked writes are applied, one refused. 17 writes with a lease are applied"
 	if figure.Title != title {
 		t.Errorf("title %q, want %q", figure.Title, title)
 	}
-	if got, want := figure.Caption, "At 10.704 s the write of C2 with token 1 is applied although its lease is "+
-		"over. One trial, seed 7, fencing; 209 events from 3.649 s to 119.972 s; default parameters; "+
+	if got, want := figure.Caption, "At 10.704 s, a write by C2 (token 1) is applied although its lease is "+
+		"over. The lanes show 209 events from 3.649 s to 119.972 s. "+
+		"This is the trial with seed 7, under the posture “fencing”. It used default parameters; "+
 		trace.Program+"."; got != want {
 		t.Errorf("caption %q, want %q", got, want)
 	}
@@ -205,8 +206,9 @@ func TestLanesSayThePublishedRateOfRecordedPauses(t *testing.T) {
 	published := string(log.Header.Params)
 	recorded := strings.Replace(published, `"pause":"uniform(1s,17s)"`, `"pause":"file(p.csv,pause_ms)"`, 1)
 	for params, want := range map[string]string{
-		recorded: "; pause file(p.csv,pause_ms), pause-p 0.29 by default, otherwise default parameters; ",
-		strings.Replace(recorded, `"pause-rate":0`, `"pause-rate":2`, 1): "; pause file(p.csv,pause_ms), pause-rate 2, otherwise",
+		recorded: "used pause=file(p.csv,pause_ms), pause-p=0.29 by default, and otherwise default parameters; ",
+		strings.Replace(recorded, `"pause-rate":0`, `"pause-rate":2`,
+			1): "used pause=file(p.csv,pause_ms), pause-rate=2, and otherwise",
 	} {
 		log.Header.Params = []byte(params)
 		figure, err := laneFigure(log, nil, nil)
@@ -240,8 +242,8 @@ func TestPagesKeepTheHeight(t *testing.T) {
 			if words := wordsIn(t, page); !strings.Contains(words, "Leases") || !strings.Contains(words, "Store") {
 				t.Errorf("%v: a page has %s: must have service and resource", height, words)
 			}
-			names, _, _ := strings.Cut(page.Alt, ". ")
-			_, names, _ = strings.Cut(names, " of ")
+			names, _, _ := strings.Cut(page.Alt, ". The store")
+			_, names, _ = strings.Cut(names, " lanes: ")
 			clients += strings.Count(names, "C")
 		}
 		if clients != 40 && !strings.Contains(pages[0].Alt, "more") {

@@ -62,18 +62,13 @@ func (l *Lanes) called(actor string) string {
 // caption says what to see first, which run it is, which part of it, and what its parameters are.
 func (l *Lanes) caption(charts *chartOnce) string {
 	w := charts.w
-	made, all := madeOf(l.log.Header, l.log.Header.Posture), ""
+	events := counted(w.Drawn, "event")
 	if w.More > 0 {
-		all = " of " + numfmt.Fixed(float64(w.Drawn+w.More), 0)
+		events = numfmt.Fixed(float64(w.Drawn), 0) + " of " + counted(w.Drawn+w.More, "event")
 	}
-	made = slices.Insert(made, 1, fmt.Sprintf("%s%s events from %s to %s", numfmt.Fixed(float64(w.Drawn), 0), all,
-		w.When(w.From),
-		w.When(w.To)))
+	shown := fmt.Sprintf("The lanes show %s from %s to %s", events, w.When(w.From), w.When(w.To))
 	if l.ByOwnClocks {
-		made[1] += " of the log's time"
-	}
-	if l.Legend != "" {
-		made = append(made, canvas.Literal(l.Legend))
+		shown += " of the log's time"
 	}
 	first := ""
 	if l.log.IsLease() {
@@ -81,25 +76,32 @@ func (l *Lanes) caption(charts *chartOnce) string {
 	} else if l.ByOwnClocks {
 		first = canvas.Literal(charts.plain().Backwards())
 	}
-	return sentences(append(notesOf(l.log.Header), first, strings.Join(made, "; "))...)
+	return sentences(append(notesOf(l.log.Header), first, shown, canvas.Literal(textutil.Capitalize(l.Legend)),
+		madeOf(l.log.Header, l.log.Header.Posture))...)
 }
 
 // madeOf says which run a log is of, under which posture if it is named, what its parameters are, and by which program.
-func madeOf(h trace.Header, posture string) []string {
-	first := "One run"
+func madeOf(h trace.Header, posture string) string {
+	text := "This is one run"
 	switch {
 	case h.Version == 0:
-		first = "A timeline"
+		text = "The events come from a timeline"
 	case h.Seed > 0 && h.Posture != "":
-		first = "One trial, " + seedOf(h)
+		text = "This is the trial with " + seedOf(h)
 	case h.Seed > 0:
-		first = "One run, " + seedOf(h)
+		text = "This is the run with " + seedOf(h)
 	}
 	if posture != "" {
-		first += ", " + canvas.Literal(posture)
+		text += ", under the posture “" + canvas.Literal(posture) + "”"
 	}
-	parts := []string{first, canvas.Literal(extraOf(h).Model), canvas.Literal(parameters(h)), canvas.Literal(h.Program)}
-	return slices.DeleteFunc(parts, func(s string) bool { return s == "" })
+	if params := parameters(h); params != "" {
+		text += ". It used " + canvas.Literal(params)
+	}
+	text = textutil.Sentences(text, canvas.Literal(extraOf(h).Model))
+	if h.Program != "" {
+		text += "; " + canvas.Literal(h.Program)
+	}
+	return text
 }
 
 // leaseExtra holds the optional fields in the header of a lease log.
@@ -151,9 +153,9 @@ func parameters(h trace.Header) string {
 		bulky := usual == nil && (strings.ContainsAny(value, "[{") || key == "title")
 		switch {
 		case value != string(usual[key]) && !bulky:
-			parts = append(parts, key+" "+strings.Trim(value, `"`))
+			parts = append(parts, key+"="+strings.Trim(value, `"`))
 		case key == "pause-p" && strings.Contains(string(set["pause"]), "file(") && string(set["pause-rate"]) == "0":
-			parts = append(parts, key+" "+value+" by default") // which a recording should replace
+			parts = append(parts, key+"="+value+" by default") // which a recording should replace
 		}
 	}
 	text := strings.Join(parts, ", ")
@@ -163,5 +165,5 @@ func parameters(h trace.Header) string {
 	case text == "":
 		return "default parameters"
 	}
-	return text + ", otherwise default parameters"
+	return text + ", and otherwise default parameters"
 }

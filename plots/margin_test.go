@@ -134,7 +134,8 @@ func TestMarginWordsFollowTheCounts(t *testing.T) {
 		{"other runs", countedFrame(frame.Ints("sent", []int64{750, 200, 1000, 1000})),
 			[]string{"not shaded"}, []string{"good writes:", "up to"}},
 		{"damage ends", countedFrame(frame.Ints("work_destroyed", []int64{20, 0, 160, 0}),
-			frame.Ints("newer_overwritten", []int64{20, 0, 160, 0})), []string{"to 0 of 1,000"}, []string{"still"}},
+			frame.Ints("newer_overwritten", []int64{20, 0, 160, 0})), []string{"to zero (0 of 1,000 writes)"},
+			[]string{"still"}},
 		{"no damage", countedFrame(frame.Ints("work_destroyed", zeros), frame.Ints("newer_overwritten", zeros),
 			frame.Ints("refused", zeros)),
 			[]string{"0 of 1,000, even with no protection", "no protection and fencing stop none"}, []string{"log"}},
@@ -258,11 +259,12 @@ func TestMarginChosen(t *testing.T) {
 		chosen          time.Duration
 		text, note, alt string
 	}{
-		{500 * time.Millisecond, "30 % at 500 ms", "", "margin of 500 ms, the share of writes aborted is 30 %. The"},
+		{500 * time.Millisecond, "30 % at 500 ms", "", "margin of 500 ms, the share of writes aborted is 30 %. At"},
 		{0, "0.04 at 0 s", "", "margin of 0 s"},
-		{750 * time.Millisecond, "≈ 38 % at 750 ms", "the values at it are interpolated", "≈ 38 %"},
-		{400 * time.Millisecond, "≈ 28 % at 400 ms", "the nearest measured is 500 ms", "≈ 28 %"},
-		{5 * time.Second, "chosen 5 s: not measured →", "5000 ms was not measured; the nearest measured is 2000 ms",
+		{750 * time.Millisecond, "≈ 38 % at 750 ms", "Its values are interpolated", "≈ 38 %"},
+		{400 * time.Millisecond, "≈ 28 % at 400 ms", "The nearest measured margin is 500 ms", "≈ 28 %"},
+		{5 * time.Second, "chosen 5 s: not measured →",
+			"5000 ms was not measured. The nearest measured margin is 2000 ms",
 			"margin of 5 s, the share of writes aborted was not measured"},
 	} {
 		figure := marginOf(t, plots.Margin{Chosen: &test.chosen}, sweepFrame(t))

@@ -170,7 +170,7 @@ func TestChartsOfWeightedRates(t *testing.T) {
 		text, caption string
 	}{
 		{"heat map", heatmap.Figure, mixed, "< 4·10^{−4}", "exactly 0 (prevented)"},
-		{"heat map of limits", heatmap.Figure, onlyLimits("rough", 1e-6).Head(2), "< 9.1", "no cell has an estimate"},
+		{"heat map of limits", heatmap.Figure, onlyLimits("rough", 1e-6).Head(2), "< 9.1", "No cell has an estimate"},
 		{"curves", plots.Curves{X: "margin_ms", Y: rate, By: "posture", LogY: true}.Figure, mixed,
 			"work destroyed per year", "no estimate (rough)"},
 	} {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"fence/fencekit/frame"
@@ -46,7 +45,7 @@ func (o MarginLanes) Figure(run *trace.Log) (*Figure, error) {
 			counted(n, "write"), mostMarginLanes)
 	}
 	b := newMarginBody(t, writes, o.Margin)
-	made := strings.Join(madeOf(run.Header, ""), "; ")
+	made := madeOf(run.Header, "")
 	var err error
 	if o.Aligned {
 		b.aligned, err = newAlignedLanes(t, writes, o.Margin)
@@ -254,15 +253,16 @@ func (b marginBody) title() string {
 }
 
 func (b marginBody) alt() string {
-	text := []string{fmt.Sprintf("Lanes at margin %v. Newer work destroyed: %d. Unlocked writes aborted: %d. "+
-		"Good writes aborted: %d",
-		b.margin, b.count(fateDestroys), b.count(fateLateHeld), b.count(fateGoodHeld))}
+	text := []string{fmt.Sprintf("With margin %v, newer work is destroyed by %s. Clients abort %s and %s", b.margin,
+		counted(b.count(fateDestroys), "write"), counted(b.count(fateLateHeld), "unlocked write"),
+		counted(b.count(fateGoodHeld), "good write"))}
 	for i, w := range b.writes {
-		text = append(text, fmt.Sprintf("%s checks at %s with %s left: %s", b.rows[i].name, scene.Exactly(w.checked),
+		text = append(text, fmt.Sprintf("%s checks its lease at %s, with %s left. The outcome is “%s”",
+			b.rows[i].name, scene.Exactly(w.checked),
 			scene.Exactly(w.left), marginFates[w.fate].words[0]))
 	}
 	if row := b.rows[b.storages]; row.says != "" {
-		text = append(text, fmt.Sprintf("%s: %s (at %s)", row.name, row.says, scene.Exactly(row.at)))
+		text = append(text, fmt.Sprintf("The lane “%s” says “%s” at %s", row.name, row.says, scene.Exactly(row.at)))
 	}
 	if c := b.curves; c != nil {
 		text = append(text, c.heading+": "+c.panels[0].says()+", "+c.panels[1].says())

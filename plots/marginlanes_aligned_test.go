@@ -53,7 +53,7 @@ func TestAlignedLanesOfAnyRun(t *testing.T) {
 				t.Errorf("seed %d, width %v: %s", seed, width, finding)
 			}
 		}
-		want := strings.Count(figure.Alt, ": good write aborted")
+		want := strings.Count(figure.Alt, "“good write aborted”")
 		if got := timesWritten(t, figure, "good write aborted"); got != want {
 			t.Errorf("seed %d: %d lanes lose a good write, want %d", seed, got, want)
 		}

@@ -20,6 +20,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 	"fence/plots"
 )
 
@@ -44,9 +45,7 @@ func TestMarginLanesCountWhatTheEngineDoes(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			text := fmt.Sprintf("margin %v. Newer work destroyed: %d. Unlocked writes aborted: %d. "+
-				"Good writes aborted: %d.",
-				margin, want[0], want[1], want[2])
+			text := fmt.Sprintf("margin %v, newer work is %s", margin, outcomeWords(want[0], want[1], want[2]))
 			if !strings.Contains(figure.Alt, text) {
 				t.Errorf("seed %d: got %q, want %q in it", seed+1, figure.Alt, text)
 			}
@@ -158,10 +157,14 @@ func TestMarginLanesOfAnIncident(t *testing.T) {
 			t.Fatal(err)
 		}
 		g := story.Guards[1]
-		want := fmt.Sprintf("destroyed: %d. Unlocked writes aborted: %d. Good writes aborted: %d.",
-			g.WorkDestroyed, g.Refused-g.RefusedGood, g.RefusedGood)
+		want := outcomeWords(int(g.WorkDestroyed), int(g.Refused-g.RefusedGood), int(g.RefusedGood))
 		if !strings.Contains(figure.Alt, want) {
 			t.Errorf("margin %v: got %q, want %q in it", margin, figure.Alt, want)
 		}
 	}
+}
+
+func outcomeWords(destroying, unlocked, good int) string {
+	return fmt.Sprintf("destroyed by %s. Clients abort %s and %s.", textutil.Count(destroying, "write"),
+		textutil.Count(unlocked, "unlocked write"), textutil.Count(good, "good write"))
 }

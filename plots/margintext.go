@@ -86,6 +86,15 @@ func (d *marginData) valueWords(q *quantity, row int) []string {
 	return []string{q.format(q.values[row])}
 }
 
+// valueProse is like valueWords, for a sentence.
+func (d *marginData) valueProse(q *quantity, row int) string {
+	words := d.valueWords(q, row)
+	if !d.weighted && len(words) > 1 {
+		return "zero (" + words[0] + " writes)"
+	}
+	return words[0]
+}
+
 // referenceWords returns the wordings of the label of reference lines that have the same value.
 func (d *marginData) referenceWords(lines []*protection, q *quantity) []chart.Phrase {
 	row, name := lines[0].rows[0], textutil.Join(sliceutil.Map(lines, d.nameOf), "and")
@@ -194,7 +203,7 @@ func (d *marginData) lead() string {
 		when = "At this margin"
 	}
 	text := d.inEachPanel(when, d.curves(), func(c *protection, q *quantity) string {
-		from, to := d.valueWords(q, c.rows[0])[0], d.valueWords(q, c.rows[len(c.rows)-1])[0]
+		from, to := d.valueProse(q, c.rows[0]), d.valueProse(q, c.rows[len(c.rows)-1])
 		switch {
 		case len(c.rows) == 1:
 			return "is " + from
@@ -206,7 +215,7 @@ func (d *marginData) lead() string {
 	return sentences(text, d.yearlySentence())
 }
 
-// inEachPanel returns a sentence for each panel. The first begins with when, and say gives the predicate for a line.
+// inEachPanel returns a sentence for each panel. Each begins with when, and say gives the predicate for a line.
 func (d *marginData) inEachPanel(when string, lines []*protection, say func(*protection, *quantity) string) string {
 	return when + ", the " + strings.Join(sliceutil.Map(d.panels, func(q *quantity) string {
 		return q.subject() + " " + strings.Join(sliceutil.Map(lines, func(line *protection) string {
@@ -215,7 +224,7 @@ func (d *marginData) inEachPanel(when string, lines []*protection, say func(*pro
 			}
 			return say(line, q) + " with " + d.nameOf(line)
 		}), ". It ")
-	}), ". The ")
+	}), ". "+when+", the ")
 }
 
 // subject names the quantity as a singular noun.
@@ -269,7 +278,7 @@ func (d *marginData) bandNote() string {
 			note = "Bars are " + q.interval + "s"
 		}
 		if d.hasUpperLimits() {
-			note += "; open triangles mark upper limits where no event was seen"
+			note += ". Open triangles mark upper limits where no event was seen"
 		}
 		return note
 	}
@@ -287,12 +296,12 @@ func (d *marginData) chosenNote() string {
 		if within && r.row >= 0 {
 			continue
 		}
-		note := fmt.Sprintf("The chosen margin of %s ms was not measured; ", numfmt.Full(x))
+		note := fmt.Sprintf("The chosen margin of %s ms was not measured. ", numfmt.Full(x))
 		if within {
-			note += "the values at it are interpolated; "
+			note += "Its values are interpolated. "
 		}
 		closer := func(a, b int) int { return cmp.Compare(math.Abs(d.xs[a]-x), math.Abs(d.xs[b]-x)) }
-		return note + "the nearest measured is " + numfmt.Full(d.xs[slices.MinFunc(c.rows, closer)]) + " ms"
+		return note + "The nearest measured margin is " + numfmt.Full(d.xs[slices.MinFunc(c.rows, closer)]) + " ms"
 	}
 	return ""
 }
@@ -300,14 +309,14 @@ func (d *marginData) chosenNote() string {
 // alt describes the figure from its data.
 func (d *marginData) alt() string {
 	first, last := d.span()
-	over := "at " + numfmt.Full(d.x.InUnit(first))
+	over := "is " + numfmt.Full(d.x.InUnit(first))
 	if first != last {
-		over = "from " + numfmt.Full(d.x.InUnit(first)) + " to " + numfmt.Full(d.x.InUnit(last))
+		over = "runs from " + numfmt.Full(d.x.InUnit(first)) + " to " + numfmt.Full(d.x.InUnit(last))
 	}
-	parts := []string{"The chart shows cost and damage",
-		"The x axis shows the " + uncapitalized(d.x.Label) + ", " + over, d.lead()}
+	parts := []string{"The chart shows what a safety margin costs and how much damage remains",
+		"The x axis shows " + quotedLabel(d.x), "The margin " + over, d.lead()}
 	for _, r := range d.references() {
-		value := func(r *protection, q *quantity) string { return "is " + d.valueWords(q, r.rows[0])[0] }
+		value := func(r *protection, q *quantity) string { return "is " + d.valueProse(q, r.rows[0]) }
 		parts = append(parts, d.inEachPanel("With "+d.nameOf(r), []*protection{r}, value))
 	}
 	if w := d.waste; w != nil {

@@ -79,9 +79,9 @@ func (o Layout) label(i, n int) string {
 	case !o.Unlettered:
 		return panelLabel(i)
 	case n == 2 && o.Columns == 1:
-		return []string{"Above:", "Below:"}[i]
+		return []string{"Upper panel:", "Lower panel:"}[i]
 	case n == 2:
-		return []string{"Left:", "Right:"}[i]
+		return []string{"Left panel:", "Right panel:"}[i]
 	}
 	return fmt.Sprintf("Panel %d:", i+1)
 }

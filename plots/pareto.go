@@ -262,21 +262,24 @@ func (d paretoData) name(i int) string {
 func (d paretoData) describe(c *chart.Chart) (caption, alt string) {
 	front := d.frontier()
 	first, last := front[0], front[len(front)-1]
-	lead := "Nothing is better than " + d.name(first) + " in either figure"
+	lead := "No point is better than “" + d.name(first) + "” on either axis"
 	if a, b := d.points[first], d.points[last]; first != last {
-		lead = fmt.Sprintf("Along the frontier from %s to %s: %s from %s to %s; %s, from %s to %s",
-			d.name(first), d.name(last), c.X.Label, c.X.Prose(a.X), c.X.Prose(b.X),
-			c.Y.Label, d.risk(c.Y, first), d.risk(c.Y, last))
+		lead = fmt.Sprintf("The frontier of best trade-offs runs from “%s” to “%s”. Along it, %s goes from %s to %s. "+
+			"In return, %s goes from %s to %s",
+			d.name(first), d.name(last), quotedLabel(c.X), c.X.Prose(a.X), c.X.Prose(b.X),
+			quotedLabel(c.Y), d.risk(c.Y, first), d.risk(c.Y, last))
 	}
 	caption = sentences(canvas.PlainText(lead), d.source, openSentence(c.Y, d.riskLows))
 
 	parts := sliceutil.Map(front, func(i int) string {
-		return fmt.Sprintf("%s (%s, %s)", d.name(i), c.X.Prose(d.points[i].X), d.risk(c.Y, i))
+		return fmt.Sprintf("The point “%s” has a cost of %s and a risk of %s",
+			d.name(i), c.X.Prose(d.points[i].X), d.risk(c.Y, i))
 	})
-	alt = fmt.Sprintf("%s against %s, %s. The frontier, each point with its cost and risk: %s.",
-		c.Y.Label, c.X.Label, counted(len(d.points), "point"), textutil.Join(parts, "and"))
+	alt = sentences("The x axis shows the cost, "+quotedLabel(c.X), "The y axis shows the risk, "+quotedLabel(c.Y),
+		"The frontier of best trade-offs has "+counted(len(front), "point"), sentences(parts...))
 	if rest := sliceutil.Where(sliceutil.UpTo(len(d.points)), func(i int) bool { return d.dominated[i] }); rest != nil {
-		alt += " Dominated: " + textutil.Join(sliceutil.Map(rest, d.name), "and") + "."
+		alt += " These points are worse than one on the frontier: " +
+			textutil.Join(sliceutil.Map(rest, d.name), "and") + "."
 	}
 	return caption, alt
 }

@@ -41,7 +41,7 @@ func (o Race) Figure(runs ...*trace.Log) (*Figure, error) {
 		b.steps, b.endedEarly = t.steps(b), t.held.Early
 	}
 	f, h := newFigure(b), runs[0].Header
-	f.Title, f.Caption, f.Alt, f.Origin = cmp.Or(o.Title, t.title(b)), strings.Join(madeOf(h, ""), "; ")+".", b.alt(), originOf(h)
+	f.Title, f.Caption, f.Alt, f.Origin = cmp.Or(o.Title, t.title(b)), madeOf(h, "")+".", b.alt(), originOf(h)
 	f.notes = notesOf(h)
 	f.Caption = strings.Join(append(notesOf(h), f.Caption), " ")
 	return f, nil

@@ -2,8 +2,6 @@ package plots
 
 import (
 	"fmt"
-	"slices"
-	"strings"
 	"time"
 
 	"gonum.org/v1/plot/vg"
@@ -274,16 +272,18 @@ func (b raceBody) alt() string {
 	var text []string
 	for _, row := range b.rows {
 		more := max(0, len(row.boxes)-6)
-		parts := sliceutil.Map(row.boxes[more:], func(box raceBox) string {
-			return fmt.Sprintf("%s (%s to %s)", box.words[0], scene.Exactly(box.From), scene.Exactly(box.To))
-		})
+		lane := "the lane “" + row.name + "”"
 		if more > 0 {
-			parts = slices.Insert(parts, 0, "…")
+			text = append(text, "Only the end of "+lane+" is described")
+		}
+		for _, box := range row.boxes[more:] {
+			text = append(text, fmt.Sprintf("From %s to %s, %s shows “%s”", scene.Exactly(box.From),
+				scene.Exactly(box.To), lane, box.words[0]))
+			lane = "it"
 		}
 		if row.says != "" {
-			parts = append(parts, row.says+" (at "+scene.Exactly(row.at)+")")
+			text = append(text, fmt.Sprintf("At %s, %s says “%s”", scene.Exactly(row.at), lane, row.says))
 		}
-		text = append(text, row.name+": "+strings.Join(parts, "; "))
 	}
 	return canvas.PlainText(sentences(text...))
 }

@@ -108,7 +108,7 @@ const mostPlaces = 4
 // places names some rows for a caption, or counts them if they are many.
 func places(rows []int, place func(row int) string, total int) string {
 	if len(rows) > mostPlaces {
-		return "in " + frame.Grouped(int64(len(rows))) + " of " + counted(total, "row")
+		return "in " + frame.Grouped(int64(len(rows))) + " of " + counted(total, "row") + " of the data"
 	}
 	return "at " + textutil.Join(sliceutil.Map(rows, place), "and")
 }
@@ -124,14 +124,14 @@ func (r *results) flagSentences(log bool, place func(row int) string) string {
 		} else if r.key(log).limits == limitOnly {
 			why = "nothing more is known"
 		}
-		parts = append(parts, "Open triangles are upper limits: "+why+" "+places(limits, place, len(r.ys)))
+		parts = append(parts, "Open triangles are upper limits, because "+why+" "+places(limits, place, len(r.ys)))
 	}
 	if rows := r.rowsOf(lowerLimit, log, r.all()); rows != nil {
-		parts = append(parts, "Open triangles that point up are lower limits: there is no finite estimate "+
+		parts = append(parts, "Open triangles that point up are lower limits, because there is no finite estimate "+
 			places(rows, place, len(r.ys)))
 	}
 	if rows := r.rowsOf(noneSeen, log, r.all()); rows != nil {
-		parts = append(parts, "Open diamonds: none seen "+places(rows, place, len(r.ys)))
+		parts = append(parts, "Open diamonds show that no event was seen "+places(rows, place, len(r.ys)))
 	}
 	parts = append(parts, r.oneSidedSentences(log, place))
 	parts = append(parts, r.zeroSentences(place), r.omissionSentence(r.partial(log, r.all()), place))
@@ -207,25 +207,27 @@ func (r *results) sourceSentences() string {
 // sourceOf returns the caption of a frame as a sentence of a figure's caption.
 func sourceOf(f frame.Frame) string { return textutil.Capitalize(f.Caption()) }
 
+const exceptUnseen = ", except where no event was seen"
+
 // valueTrend is like trend, for rows of which some may have no value.
 func (r *results) valueTrend(a chart.Axis, prose func(float64) string, rows []int, scattered bool) string {
 	values := sliceutil.Map(r.rowsOf(measured, a.Log, rows), func(row int) float64 { return r.rounded(a, row) })
 	unseen, limits := sliceutil.Where(rows, r.unseen), r.rowsOf(upperLimit, a.Log, rows)
 	switch {
 	case len(values) > 0 && unseen != nil:
-		return trendIn(prose, values, scattered) + ", otherwise " + rowinfo.NoneSeen
+		return trendIn(prose, values, scattered) + exceptUnseen
 	case len(values) > 0:
 		return trendIn(prose, values, scattered)
 	case unseen != nil:
-		return r.unseenText(a, slices.Concat(unseen, limits)...)
+		return "is given as " + r.unseenText(a, slices.Concat(unseen, limits)...)
 	case limits != nil:
-		return "at most " + limitProse(a, slices.Max(valuesAt(r.highs, limits)))
+		return "is at most " + limitProse(a, slices.Max(valuesAt(r.highs, limits)))
 	}
 	if rows := r.rowsOf(lowerLimit, a.Log, rows); rows != nil {
 		least := slices.Min(sliceutil.Map(rows, func(row int) float64 { return r.lowerLimitOf(a, row) }))
-		return "at least " + numfmt.Prose(least)
+		return "is at least " + numfmt.Prose(least)
 	}
-	return "without a value"
+	return "is missing"
 }
 
 // intervalsName says what the bands or whiskers are.

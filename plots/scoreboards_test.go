@@ -76,7 +76,7 @@ func TestComparisonDividesTheUnlockedWrites(t *testing.T) {
 		}), "the writes that are stopped or arrive without a lease", "would have been in time"},
 		{"repeated tokens", plots.Postures{}, comparison(func(e *fencekit.Experiment) {
 			e.Params.Failover = lease.Lossy
-		}), "With fencing, 68 overwrite newer work", "destroy"},
+		}), "With fencing, 68 of these writes overwrite newer work", "destroy"},
 		{"lost updates", plots.Postures{}, comparison(func(e *fencekit.Experiment) { e.Params.ReadModifyWrite = true }),
 			"With fencing, the count is 163 (", "no damage"},
 	} {

@@ -40,7 +40,9 @@ func (o Sky) Figure(sky, fixes, ellipse frame.Frame) (*Figure, error) {
 	fig.Caption = sentences(fixes.Caption(), sky.Caption(),
 		"The rings in the sky plot mark the horizon and elevations of 30° and 60°")
 	west, east, south, north := chart.Extent(d.fixes)
-	fig.Alt = sentences(fmt.Sprintf("The sky plot shows %s. The fixes lie %s m east and %s m north of the receiver",
+	fig.Alt = sentences(fmt.Sprintf("The sky plot shows %s. The computed positions (fixes) lie %s m east of "+
+		"the receiver. "+
+		"They lie %s m north of it",
 		counted(sky.Rows(), "satellite"), rangeText(west, east, ""), rangeText(south, north, "")), fixes.Caption())
 	return fig, nil
 }

@@ -119,8 +119,10 @@ func (w *waterfall) note(h trace.Header, spans int) string {
 
 func (w *waterfall) alt() string {
 	parts := sliceutil.Map(w.rows, func(s *spantree.Span) string {
-		text := s.Name + " in " + s.Service
-		if !s.Untimed {
+		text := "The span “" + s.Name + "” in " + s.Service
+		if s.Untimed {
+			text += " has no known time"
+		} else {
 			text += " starts at " + timetext.Short(s.Start-w.from) + " and takes " + timetext.Short(s.End-s.Start)
 		}
 		if s.Failed {
@@ -128,5 +130,5 @@ func (w *waterfall) alt() string {
 		}
 		return text
 	})
-	return canvas.PlainText("A bar for each span, below its parent: " + strings.Join(parts, "; ") + ".")
+	return canvas.PlainText("Each span has a bar, drawn below its parent. " + sentences(parts...))
 }

@@ -41,8 +41,8 @@ func oneMargin(low float64) frame.Frame {
 func TestOnePointInWords(t *testing.T) {
 	f := oneMargin(0.05)
 	for want, figure := range map[string]func(f frame.Frame) (*Figure, error){
-		"at 500. It has 1 point. Values: 0.1.":                Curves{X: "margin_ms", Y: "n_per_trial"}.Figure,
-		", 1 point. The frontier":                             Pareto{Risk: "n_per_trial"}.Figure,
+		"at 500. The chart has 1 point. The value is 0.1.":    Curves{X: "margin_ms", Y: "n_per_trial"}.Figure,
+		"trade-offs has 1 point.":                             Pareto{Risk: "n_per_trial"}.Figure,
 		"At this margin, the share of writes aborted is 36 %": Margin{Corruption: []string{"n_per_trial"}}.Figure,
 	} {
 		fig, err := figure(f)

@@ -22,7 +22,7 @@ func withExtraMargin(extra time.Duration) fencekit.Experiment {
 }
 
 func TestPicturesFollowAChangedModel(t *testing.T) {
-	const change = "changed model: Parts replaces Judge"
+	const change = "Changed model: Parts replaces Judge"
 	stock := fencekit.New()
 	stock.Params.Margin = time.Second
 	got, want := Lanes(withExtraMargin(time.Second), 296, lease.Check), Lanes(stock, 296, lease.Check)

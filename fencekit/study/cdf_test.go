@@ -85,5 +85,5 @@ func TestDistributionsReportWhatTheyCannotShow(t *testing.T) {
 
 func TestCaptionsSeparateNumbersFromNames(t *testing.T) {
 	caption := readText(t, twoPostures).Where("posture", "check").CDF("x").By("n").Figure().Caption
-	wantAll(t, "the caption", caption, "Medians: 5 [n 1], 7 [n 2]", "4 values (2 in each group)")
+	wantAll(t, "the caption", caption, "The median is 5 for “n 1” and 7 for “n 2”", "4 values (2 in each group)")
 }

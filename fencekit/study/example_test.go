@@ -13,7 +13,10 @@ func Example() {
 	b := t.Plot("margin", "work_destroyed_per_trial").By("lease").LogY()
 	figure := study.Stack(a, b).XLabel("Safety margin δ").Size("3.5in", "3.2in") // Save would write it
 
-	first, _, _ := strings.Cut(figure.Figure().Caption, ". ")
-	fmt.Println(first)
-	// Output: Above: Aborted (%): lease 3 s from 25.9 to 78.9; lease 5 s from 24.5 to 53.7
+	first := strings.Split(figure.Figure().Caption, ". ")[:3]
+	fmt.Println(strings.Join(first, ".\n"))
+	// Output:
+	// Upper panel: The chart shows “Aborted (%)”.
+	// For “lease 3 s”, the value goes from 25.9 to 78.9.
+	// For “lease 5 s”, the value goes from 24.5 to 53.7
 }

@@ -301,7 +301,7 @@ func TestAWrappedChartTakesDurations(t *testing.T) {
 	if x := drawn(f).panels[0].x; x.Max != 1500 || timesIn(f, "Margin (s)") != 1 || timesIn(f, "1.5") != 1 {
 		t.Errorf("the axis ends at %v: %q", x.Max, textsIn(f))
 	}
-	if strings.Contains(chart.Alt, "Margin (s)") || !strings.Contains(f.Figure().Alt, "Margin (s)") {
+	if strings.Contains(chart.Alt, "“Margin” in seconds") || !strings.Contains(f.Figure().Alt, "“Margin” in seconds") {
 		t.Errorf("the original says %q, and the copy %q", chart.Alt, f.Figure().Alt)
 	}
 }
@@ -357,7 +357,8 @@ func TestACurveThatBendsBackFollowsItsParameter(t *testing.T) {
 			t.Errorf("%s: the points are not joined in the order of clients", name)
 		}
 		caption := f.Figure().Caption
-		if !strings.Contains(caption, ": from 2 to 40") || !strings.Contains(caption, "clients, from 1 to 32") {
+		if !strings.Contains(caption, "value goes from 2 to 40") ||
+			!strings.Contains(caption, "clients, from 1 to 32") {
 			t.Errorf("%s: %s", name, caption)
 		}
 		labelled := f.LabelPoints(1, 32)
@@ -523,8 +524,9 @@ func TestCaptionsSayWhatCouldMislead(t *testing.T) {
 	for want, f := range map[string]Figure{
 		"b violated a guaranteed rule in up to 73 %": costs.Plot("n", "sent"),
 		"Taken over all values of lease and margin":  small().CDF("abort_pct"),
-		"Postures are alternatives":                  small().Where("lease", "3s").Bars("margin", "sent").Stacked(),
-		"of wait (ms). Median 2. Maximum 9":          tail,
+		"Postures are alternatives": small().Where("lease", "3s").Bars("margin",
+			"sent").Stacked(),
+		"of “Wait” in milliseconds. The median is 2. The maximum is 9": tail,
 	} {
 		wantAll(t, "the caption", f.Figure().Caption, want)
 	}

@@ -50,12 +50,12 @@ func TestLanesNameThePostureAndTheFaults(t *testing.T) {
 		"check":        "seed 3, check; ",
 		"mine+fencing": "seed 3, mine+fencing; ",
 	} {
-		change := "changed model: own faults none;"
+		change := "Changed model: own faults none;"
 		if posture != "check" {
-			change = "changed model: own posture mine, own faults none;"
+			change = "Changed model: own posture mine, own faults none;"
 		}
 		title, caption, _ := table.Where("posture", posture).Lanes(3).Words()
-		if !strings.HasPrefix(title, "Unlocked writes: six aborted.") ||
+		if !strings.HasPrefix(title, "Six unlocked writes are aborted.") ||
 			!strings.Contains(caption, want) || !strings.Contains(caption, change) {
 			t.Errorf("%s: got %q and %q", posture, title, caption)
 		}
@@ -123,8 +123,8 @@ func TestLanesNeedOneRowOfASweep(t *testing.T) {
 func TestLanesTakeARangeLinesAndNotes(t *testing.T) {
 	lanes := Sweep("postures=unprotected", "trials=1").Lanes(707)
 	title, _, alt := lanes.XRange("8s", "14s").VLine("11s", "alarm").Note("9s", "C1", "GC starts").Words()
-	for _, want := range []string{"C1 makes an unlocked write", "from 8 s to 14 s", "at 11 s: alarm",
-		"C1 at 9 s: GC starts"} {
+	for _, want := range []string{"C1 makes an unlocked write", "from 8 s to 14 s", "at 11 s, with the label “alarm”",
+		"C1 at 9 s says “GC starts”"} {
 		if !strings.Contains(title+alt, want) {
 			t.Errorf("%q and %q lack %q", title, alt, want)
 		}

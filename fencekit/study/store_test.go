@@ -113,7 +113,7 @@ func TestAGraceLeadsFromValidatedToFencing(t *testing.T) {
 func TestLanesFollowAStore(t *testing.T) {
 	m := With(timelyRule, wary, Param("grace", "500ms"))
 	title, caption, _ := m.Sweep("postures=timely,wary", "trials=1").Where("posture", "timely").Lanes(707).Words()
-	if !strings.HasPrefix(title, "Unlocked writes: six refused.") || !strings.Contains(caption, "own store timely") {
+	if !strings.HasPrefix(title, "Six unlocked writes are refused.") || !strings.Contains(caption, "own store timely") {
 		t.Errorf("got %q and %q", title, caption)
 	}
 	for _, set := range settings {

@@ -126,14 +126,16 @@ func TestWhatVariesIsSplitOffOrNamed(t *testing.T) {
 		t.Errorf("one result over another: %q, %s", texts, trade.Figure().Caption)
 	}
 	gaps := readText(t, "n,kind,y\n2,a,1\n4,a,2\n3,b,\n5,b,\n", "n", "kind").Plot("n", "y").Figure().Caption
-	if !strings.Contains(gaps, "a from 1 to 2") || !strings.Contains(gaps, "No value at N 3 (b) and N 5 (b)") {
+	if !strings.Contains(gaps, "“a”, the value goes from 1 to 2") ||
+		!strings.Contains(gaps, "No value at N 3 (b) and N 5 (b)") {
 		t.Errorf("a series without values: %s", gaps)
 	}
 	for text, want := range map[string]string{
 		"id,x,y,w\n1,1,1,5\n2,2,2,6\n3,1,3,7\n4,2,4,8\n": "between 1 and 4",
-		"x,y,kind\n1,1,a\n2,2,a\n1,3,b\n2,4,b\n":         "a from 1 to 2; b from 3 to 4",
-		"x,y\n1,1\n2,2\n1,3\n2,4\n":                      "between 1 and 4",
-		"x,y\n1,1\n2,\n3,3\n":                            "No value at X 2",
+		"x,y,kind\n1,1,a\n2,2,a\n1,3,b\n2,4,b\n": "“a”, the value goes from 1 to 2. For “b”, " +
+			"the value goes from 3 to 4",
+		"x,y\n1,1\n2,2\n1,3\n2,4\n": "between 1 and 4",
+		"x,y\n1,1\n2,\n3,3\n":       "No value at X 2",
 	} {
 		if got := readText(t, text).Plot("x", "y").Figure().Caption; !strings.Contains(got, want) {
 			t.Errorf("got %q, want %q in it", got, want)

@@ -87,7 +87,7 @@ func ExampleTable_Lanes() {
 
 	curves.Figure() // nb.Show(curves, lanes) would show both
 	fmt.Println(lanes.Figure().Title)
-	// Output: Unlocked writes: six aborted. 10 writes with a valid lease are applied, seven aborted
+	// Output: Six unlocked writes are aborted. 10 writes with a lease are applied, seven aborted
 }
 
 // A metric can replay the writes under a rule at the resource. This fence forgets its highest token after 5 s.

@@ -127,7 +127,7 @@ func TestWhichPosturesASweepHas(t *testing.T) {
 		table := With(mine, noFaults, other).Sweep("trials=2", word)
 		names, change, _ := strings.Cut(want, "; ")
 		got := strings.Join(frame.Must(frame.Col[string](table.f, "posture")), ",")
-		if got != names || !strings.Contains(table.f.Caption(), "changed model: "+change) {
+		if got != names || !strings.Contains(table.f.Caption(), "Changed model: "+change) {
 			t.Errorf("%s: got %s; %s", word, got, table.f.Caption())
 		}
 	}

@@ -3,7 +3,6 @@ package chart
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
@@ -113,14 +112,17 @@ func (c *Chart) Check() []error {
 // Annotations describes the reference lines and notes in words.
 func (c *Chart) Annotations() (phrases []string) {
 	for _, r := range c.references {
-		axis := c.Y
+		axis, line := c.Y, "A horizontal line"
 		if r.Upright {
-			axis = c.X
+			axis, line = c.X, "A vertical line"
 		}
-		phrases = append(phrases, strings.TrimSuffix("A line marks "+axis.Prose(r.At)+": "+r.Label, ": "))
+		if r.Label != "" {
+			line += " labelled “" + r.Label + "”"
+		}
+		phrases = append(phrases, line+" is drawn at "+axis.Prose(r.At))
 	}
 	for _, n := range c.notes {
-		phrases = append(phrases, "A note says: "+n.Text)
+		phrases = append(phrases, "A point is labelled “"+n.Text+"”")
 	}
 	return phrases
 }

@@ -89,20 +89,15 @@ func (f *findings) writes() string {
 	if late > 1 && f.applied >= manyTimely {
 		timely = slices.Insert(timely, 0, count{f.applied, "applied"})
 	}
-	inTime := timelySentence(timely)
+	inTime := counts("write with a lease is", "writes with a lease are", timely...)
+	if inTime != "" {
+		inTime = ". " + textutil.Capitalize(inTime)
+	}
 	switch {
 	case late == 1:
 		return f.sentence + inTime
 	case late > 1:
-		destroys, applied := "destroy newer work", "applied"
-		if f.destroyed == 1 {
-			destroys = "destroys newer work"
-		}
-		if f.destroyed > 0 {
-			applied = "more applied"
-		}
-		return "Unlocked writes: " + counts(count{f.destroyed, destroys}, count{f.unlocked, applied},
-			count{f.refused, "refused"}, count{f.aborted, "aborted"}) + inTime
+		return f.unlockedSentence() + inTime
 	}
 	writes := "no write is unlocked"
 	if f.applied+f.refusedInTime+f.abortedInTime == 0 {
@@ -120,18 +115,14 @@ func (f *findings) writes() string {
 	return textutil.Capitalize(writes) + inTime
 }
 
-// timelySentence returns a sentence to append to a title, on the writes that had a valid lease. It may be "".
-func timelySentence(all []count) string {
-	all = sliceutil.Where(all, func(c count) bool { return c.n > 0 })
-	if len(all) == 0 {
-		return ""
+// unlockedSentence counts the unlocked writes by their outcome.
+func (f *findings) unlockedSentence() string {
+	rest := []count{{f.unlocked, "applied"}, {f.refused, "refused"}, {f.aborted, "aborted"}}
+	if f.destroyed == 0 {
+		return textutil.Capitalize(counts("unlocked write is", "unlocked writes are", rest...))
 	}
-	subject := " writes with a valid lease are "
-	if all[0].n == 1 {
-		subject = " write with a valid lease is "
-	}
-	text := ". " + textutil.Capitalize(spelled(all[0].n)) + subject + all[0].what
-	return strings.TrimSuffix(text+", "+counts(all[1:]...), ", ")
+	text := counts("unlocked write destroys", "unlocked writes destroy", count{f.destroyed, "newer work"})
+	return textutil.Sentences(textutil.Capitalize(text), counts("more is", "more are", rest...))
 }
 
 type count struct {
@@ -139,9 +130,18 @@ type count struct {
 	what string
 }
 
-// counts lists the counts that are not 0, as in "one refused, 12 aborted".
-func counts(all ...count) string {
+// counts lists the counts that are not 0, as in "one write is refused, 12 aborted". The first number is followed by
+// one or many.
+func counts(one, many string, all ...count) string {
 	all = sliceutil.Where(all, func(c count) bool { return c.n > 0 })
+	switch {
+	case len(all) == 0:
+		return ""
+	case all[0].n == 1:
+		all[0].what = one + " " + all[0].what
+	default:
+		all[0].what = many + " " + all[0].what
+	}
 	return strings.Join(sliceutil.Map(all, func(c count) string { return spelled(c.n) + " " + c.what }), ", ")
 }
 

@@ -125,9 +125,9 @@ func TestPausesWithoutARateAreSaid(t *testing.T) {
 		}
 	}
 	// The rate that the recording brings and the one that is asked for in its place are both to be seen.
-	Says(t, "compare --trials 2 --pause file(rated.csv)", "; pause-rate 0.02, pause file(rated.csv,pause_ms); ")
+	Says(t, "compare --trials 2 --pause file(rated.csv)", "used pause-rate 0.02, pause file(rated.csv,pause_ms). ")
 	Says(t, "compare --trials 2 --pause file(rated.csv) --pause-p 0.29",
-		"; pause-p 0.29, pause file(rated.csv,pause_ms); ")
+		"used pause-p 0.29, pause file(rated.csv,pause_ms). ")
 }
 
 // Time stamps are never taken for pauses, and what else may be meant is named, by whatever way the recording comes in.
@@ -141,7 +141,7 @@ func TestWhichColumnOfARecordingIsSaid(t *testing.T) {
 		"to use the other, write file(two.csv,gc_ms)"
 	for args, want := range map[string]string{
 		"compare --pause file(stamps.csv)": "pause file(stamps.csv,pause_ms); " +
-			"the rate of pauses is the default one; ",
+			"The rate of pauses is the default one; ",
 		"compare --pause file(two.csv)":                                  two,
 		"compare --params p.yaml":                                        two,
 		"grid --postures check --vary pause=file(two.csv),1s":            two,
@@ -291,12 +291,12 @@ func TestALaterRecordingOverAParameterFile(t *testing.T) {
 		"pause-rate of 0.02 a second"
 	for _, c := range [][2]string{
 		{"compare --params first.yaml --pause file(second.csv)", second},
-		{"compare --params first.yaml --pause file(second.csv)", "; pause-rate 0.02, pause"},
+		{"compare --params first.yaml --pause file(second.csv)", "used pause-rate 0.02, pause"},
 		{"compare --params published.yaml --pause file(second.csv)", second},
 		{"grid --params first.yaml --vary pause=file(second.csv)", second},
 		{"compare --params rate.yaml --pause file(second.csv)", stays},
 		{"grid --params rate.yaml --vary pause=file(second.csv)", stays},
-		{"compare --params rate.yaml --pause file(second.csv)", "; pause-rate 0.5, pause"},
+		{"compare --params rate.yaml --pause file(second.csv)", "used pause-rate 0.5, pause"},
 		{"compare --params first.yaml --pause file(second.csv) --pause-p 0.1",
 			"fence: pause-p has no effect: pause-rate = 0.05, set in first.yaml, overrides it; " +
 				"add --pause-rate 0 to use pause-p"},
@@ -349,8 +349,8 @@ func TestParameterFilesInAnotherFolderLoad(t *testing.T) {
 func TestAReplayUnderOtherParametersIsSaid(t *testing.T) {
 	t.Chdir(t.TempDir())
 	MustRun(t, "schedule", "--seed", "7", "--horizon", "20s", "--end", "cut", "--clients", "2", "-o", "s.json")
-	const other, same = "a replayed schedule, generated from seed 7 with other parameters; ",
-		"a replayed schedule, as seed 7 generates it; "
+	const other, same = "a replayed schedule, generated from seed 7 with other parameters. ",
+		"a replayed schedule, as seed 7 generates it. "
 	for _, c := range [][2]string{{"", same}, {"--margin 1s", same}, {"--release uncompared", same}, {"--lease 1s", other},
 		{"--horizon 60s", other}} {
 		if r := Says(t, "lanes --schedule s.json "+c[0], c[1]); strings.Contains(r.Out, "work takes") {

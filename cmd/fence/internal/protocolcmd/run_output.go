@@ -113,7 +113,7 @@ func (r *runner) draw(h *causalview.Log, run *runinput.Run, events int) error {
 			if err != nil {
 				return err
 			}
-			figure.Caption = fmt.Sprintf("One run, seed %d.", run.Log.Header.Seed)
+			figure.Caption = fmt.Sprintf("This is the run with seed %d.", run.Log.Header.Seed)
 			if r.violated != nil {
 				figure.Caption = run.Title + ": one possible order of events."
 			}
