@@ -98,7 +98,7 @@ func ExampleMargin_postures() {
 	// the value of lost updates (per trial) goes from 0.1 to 0 with expiry check.
 	// It goes from 0.05 to 0 with check and fencing.
 	// 40 trials (seeds 1 to 40) used rmw true;
-	// fence 0.5.0.
+	// fence 0.6.0.
 	// Bands are 95 % intervals.
 	// Open triangles mark upper limits where no event was seen.
 	// The chosen margin of 600 ms was not measured.
