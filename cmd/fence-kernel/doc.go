@@ -10,7 +10,9 @@
 // shortcut if that is safe.
 //
 // GoNB reports no failure itself. So the kernel passes it one cell at a time, and fails the cell if GoNB prints an exit
-// status although main has not returned. The parts exchange files in the kernel's private folder:
+// status although main has not returned. [fence/internal/notebook/cellserver] says how a program outlives its cell.
+//
+// The kernel has these parts, which exchange files in its private folder:
 //
 //	relay_unix.go, queue_unix.go          pass Jupyter's messages to GoNB
 //	build_unix.go, tools_unix.go          act as the go and goimports that GoNB calls

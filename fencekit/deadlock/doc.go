@@ -64,13 +64,13 @@
 //
 // # Logs
 //
-// In a log of the family waits, a transaction logs hold for a lock that it has, wait when it blocks, got when the wait
-// succeeds, and free for a release.
+// In a log of the family "waits", a transaction logs "hold" for a lock that it has, "wait" when it blocks, "got" when
+// the wait succeeds, and "free" for a release.
 //
 //   - The actor, or the field txn, names the transaction. A dot begins a parallel branch: A.s1 belongs to A, so write
 //     an address as 10_0_0_1. scope=end marks a hold that lasts until all branches are done.
-//   - The events commit and abort end all holds and waits, and give-up only the waits. To reuse a transaction's name
-//     after a commit, log a new begin.
+//   - The events "commit" and "abort" end all holds and waits, and "give-up" ends only the waits. To reuse a
+//     transaction's name after a commit, log a new "begin".
 //   - The field mode is shared (S, read, ShareLock) or, by default, exclusive (X, write, ExclusiveLock). Others are
 //     refused.
 package deadlock

@@ -28,7 +28,8 @@
 //
 // # Logs
 //
-// In a log of the family multicast, create makes the message msg, and its field to names the members. The event deliver
-// hands a message to a member's application. A send with acks=MSG acknowledges that message, and state has a replica's
-// content in val. Missing messages and differing replicas count only if the log is marked as ended.
+// In a log of the family multicast, the event "create" makes a message. Its field "msg" names the message, and "to"
+// lists the members. The event "deliver" hands a message to a member's application. A "send" with acks=MSG acknowledges
+// that message, and a "state" event has a replica's content in its field "val". Missing messages and differing replicas
+// count only if the log is marked as ended.
 package multicast

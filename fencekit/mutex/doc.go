@@ -30,7 +30,7 @@
 //
 // # Logs
 //
-// In a log of the family mutex, a process logs request, and then either begin and end, or give-up. The field span or
-// lock names the critical section. If the log has messages or fields after=ID, the audit also checks that requests are
-// granted in causal order.
+// In a log of the family mutex, a process logs "request", and then either "begin" and "end", or "give-up". The field
+// "span" or "lock" names the critical section. If the log has messages or fields after=ID, the audit also checks that
+// requests are granted in causal order.
 package mutex

@@ -28,6 +28,6 @@
 //
 // # Logs
 //
-// A log of the family ordering has the events that audit.Versions reads. It adds the event queue, for a version that
-// waits for earlier ones, and the field val, which holds a version's content.
+// A log of the family ordering has the events that audit.Versions reads. It adds the event "queue", for a version that
+// waits for earlier ones, and the field "val", which holds a version's content.
 package ordering

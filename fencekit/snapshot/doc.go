@@ -32,11 +32,12 @@
 //
 // # Logs
 //
-// A log of the family cut is read by these rules:
+// A log of the family "cut" is read by these rules:
 //
-//   - The event snapshot saves a process's state. The field ckpt, or else their order, distinguishes several snapshots.
-//   - The event channel-recorded lists the messages in transit in its field msgs. A message that is neither received
-//     nor recorded makes the verdict Unknown.
-//   - A message enters the receiver's state at its process event, or else at recv.
+//   - The event "snapshot" saves a process's state. Several snapshots are told apart by the field "ckpt", or else by
+//     their order.
+//   - The event "channel-recorded" lists the messages in transit in its field "msgs". A message that is neither
+//     received nor recorded makes the verdict Unknown.
+//   - A message enters the receiver's state at its "process" event, or else at "recv".
 //   - Messages with type=marker, type=barrier or control=1 are ignored.
 package snapshot

@@ -117,7 +117,8 @@
 // Each column has a role, such as parameter, total or rate. Each cell has notes: its sweep, its trials, the warnings
 // about its row, and whether it is a zero by construction. Captions, warnings and verdicts are computed from the cells
 // that are left, and a remark appears only beside a column that it concerns. Roles and notes survive every operation on
-// tables and frames, Parquet, Arrow, and CSV or JSON with its .meta.json file. They have these limits:
+// tables and frames. They are stored in Parquet and Arrow files, and in the .meta.json file beside CSV or JSON. They
+// have these limits:
 //
 //   - If the data no longer match their .meta.json file, even by sorting, the caption says so. The origin and exact
 //     zeros are dropped, and every row gets its column's warnings.

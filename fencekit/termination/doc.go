@@ -25,7 +25,7 @@
 //
 // # Logs
 //
-// In a log of the family termination, the event announce says that all work is done. A message is outstanding until its
-// process or drop event, or until recv in a log without process events. A process is busy between the begin and end of
-// span=active. The detector's own messages have control=1.
+// In a log of the family termination, the event "announce" says that all work is done. A message is outstanding until
+// its "process" or "drop" event, or until "recv" in a log without "process" events. A process is busy between a "begin"
+// and an "end" with span=active. The detector's own messages have control=1.
 package termination

@@ -1,6 +1,7 @@
 // Package signature writes and finds the marks by which Fence recognises its own output: the marker that ends a report,
 // and the program's name and version in a caption. Files that users keep have these marks, so their form must not
-// change. Any sentence around them may. Only a report on logs or recordings that -o writes has the marker.
+// change. Any sentence around them may. A report has the marker only if it is about logs or recordings, and was written
+// with -o.
 package signature
 
 import (

@@ -11,6 +11,7 @@
 // and a recipe that does so is stopped. So no side effect is repeated, even through an interface or a func value,
 // or after a function has been edited.
 //
-// Generated code registers the notebook's functions and types, and a value that holds others gets a recipe. Finding a
-// library's closures would need the symbol table and the machine code, which differ between systems and versions of Go.
+// Generated code registers the notebook's functions and types. A value that holds an unregistered function or type gets
+// a recipe. Finding a library's closures would need the symbol table and the machine code, which differ between systems
+// and versions of Go.
 package keep

@@ -13,7 +13,8 @@
 // against the proportion of aborts.
 //
 // [ReadProgram] reads your own transactions. Their children may run on other hosts, each with its own store. Such a
-// child commits provisionally, and the top-level transaction ends in two-phase commit among the hosts.
+// child commits provisionally, and the top-level transaction ends in two-phase commit among the hosts. A program may
+// also use END_TRANSACTION for commit and rollback for abort, and # begins a comment.
 //
 // An item is stored at the host that writes it, and any host may read it. If a host crashes after a provisional commit,
 // it votes no and the whole transaction aborts. Only hosts whose subtransactions committed and have no aborted ancestor

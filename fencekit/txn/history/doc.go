@@ -90,9 +90,9 @@
 //
 // # Atomicity
 //
-// The audit of the family txn also checks how transactions end. The event intent gives the outcome that a client wants,
-// and marker is the control message that ends the transaction. The event outcome is the result of the transaction or,
-// with the field id, of one record. A transaction counts as blocked in two cases:
+// The audit of the family txn also checks how transactions end. The event "intent" gives the outcome that a client
+// wants, and "marker" is the control message that ends the transaction. The event "outcome" is the result of the
+// transaction or, with the field "id", of one record. A transaction counts as blocked in two cases:
 //
 //   - A site's last state is prepared, in-doubt or blocked.
 //   - No outcome follows a write after the marker, or a crash after the intent.

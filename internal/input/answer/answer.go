@@ -8,6 +8,20 @@
 //
 // The value is a list, a quantity, a vector or the order of two events. The parser does not guess. Text that it cannot
 // account for, a remark that is not known to be harmless, and a name that the exercise lacks are errors.
+//
+// The answers in each row, separated by semicolons, mean the same:
+//
+//	an order                   P2, P1;  2 1;  21;  p2 -> p1;  1) P2 2) P1;  P2 (7), P1 (18)
+//	a set                      P1, P3;  {3, 1};  P3 and P1
+//	an empty set               none;  -;  {}
+//	amounts                    20, 17;  $17 + $20
+//	an operation               w2(x);  W2[x];  T2 writes x
+//	a number                   6;  six;  3+2+1;  2 * 3 = 6;  6 (3 requests, 3 replies)
+//	a Lamport timestamp of P2  4;  4.2;  (4, P2)
+//	a vector                   [2,1,0];  (2 1 0);  P1=2 P2=1 P3=0
+//	two ordered events         a -> f;  f after a
+//	two concurrent events      concurrent;  a || f
+//	a clock correction         -5;  −5 min;  5 min back
 package answer
 
 import (

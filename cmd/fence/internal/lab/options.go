@@ -6,7 +6,8 @@
 // read nor changed.
 //
 // The first start needs a network connection. Jupyter is installed in place, because Python's environments cannot be
-// moved. A marker beside it is removed last, so that an interrupted installation is never used.
+// moved. A file beside it marks the installation as unfinished until the last step, so that an interrupted one is never
+// used.
 package lab
 
 import "io"
