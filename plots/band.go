@@ -187,7 +187,8 @@ func (d bandData) ranges(axis chart.Axis) string {
 	var parts []string
 	for i, s := range d.series {
 		if _, _, low, high := chart.Extent(s.points); s.points != nil {
-			parts = append(parts, forName(d.names[i])+"the value "+trend(inUnit(axis, []float64{low, high}), true))
+			extent := trend(inUnit(axis, []float64{low, high}), true)
+			parts = append(parts, forName(d.names[i])+"the value "+extent+unitSuffix(axis))
 		}
 	}
 	return canvas.PlainText(sentences(parts...))

@@ -277,9 +277,9 @@ func (b barTable) intervalNote(interval string) string {
 	note := b.measuredNote(interval)
 	switch {
 	case b.mixesZeros():
-		return sentences(note, "0* marks an impossible case")
+		return sentences(note, "A zero with an asterisk (0*) means that the event cannot happen")
 	case slices.ContainsFunc(b.cells(), barCell.isExactZero):
-		return sentences(note, "The zeros mark impossible cases")
+		return sentences(note, "Each zero means that the event cannot happen")
 	}
 	return note
 }
@@ -327,7 +327,7 @@ func (b barTable) alt() string {
 	}
 	for i, panel := range b.panels {
 		if panel.what != "" {
-			parts = append(parts, "Panel "+strconv.Itoa(i+1)+" shows "+panel.what)
+			parts = append(parts, "Panel "+strconv.Itoa(i+1)+" has the heading “"+panel.what+"”")
 		}
 		for _, row := range panel.rows {
 			if left -= len(row.cells); left < 0 {
@@ -335,7 +335,13 @@ func (b barTable) alt() string {
 				break
 			}
 			for _, c := range row.cells {
-				parts = append(parts, cmp.Or(row.condition, "With "+row.name)+is+b.spell(c))
+				condition := cmp.Or(row.condition, "With "+row.name)
+				if b.columns != nil && strings.HasPrefix(row.name, "no ") { // "no A and B" would seem to negate both
+					condition = "With " + postureWords(c.series) + " and " + row.name
+				} else if b.columns != nil {
+					condition += " and " + postureWords(c.series)
+				}
+				parts = append(parts, condition+is+b.spell(c))
 			}
 		}
 	}
@@ -346,9 +352,6 @@ func (b barTable) spell(c barCell) string {
 	words := c.spelled()
 	if b.totals && c.there {
 		words = strings.TrimSpace(total(c.mean) + " " + totalInterval(c.dotValue))
-	}
-	if b.columns != nil {
-		return words + " for " + postureWords(c.series)
 	}
 	return words
 }

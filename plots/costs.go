@@ -149,17 +149,16 @@ func costNotes(t *table, measure string, measures []string) (notes []string) {
 			why = append(why, numfmt.Prose(sum(unfinished))+" of "+numfmt.Prose(sum(runs))+" runs do not end")
 		}
 		if why == nil && !has(rows, ys) {
-			why = append(why, "it has no "+inWords(t.f, measure))
+			why = append(why, "it has no value for "+inWords(t.f, measure))
 			own := sliceutil.Where(measures, func(m string) bool { return has(rows, t.raw(m)) && !has(drawn, t.raw(m)) })
 			if own != nil {
-				why[0] += ", only " + inWords(t.f, own[0])
+				why[0] = "its cost is measured in " + inWords(t.f, own[0])
 			}
 		}
 		if why != nil && !has(rows, ys) {
-			name += " is not drawn"
-		}
-		if why != nil {
-			notes = append(notes, name+": "+strings.Join(why, ", "))
+			notes = append(notes, "“"+name+"” is not drawn, because "+textutil.Join(why, "and"))
+		} else if why != nil {
+			notes = append(notes, forName(name)+textutil.Join(why, "and"))
 		}
 	}
 	return notes

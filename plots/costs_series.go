@@ -258,7 +258,7 @@ func (d costsData) key(log bool) string {
 		parts = append(parts, "Whiskers are the "+d.limits+"s")
 	}
 	if d.hasLimits(log) {
-		parts = append(parts, "Open triangles are upper limits, where every run gave 0")
+		parts = append(parts, "Where every run gave 0, an open triangle marks the upper limit")
 	}
 	if d.hasDiamonds(log) {
 		parts = append(parts, "Open diamonds show that no event was seen")

@@ -106,6 +106,16 @@ func quotedLabel(a chart.Axis) string {
 	return "“" + a.Label + "”"
 }
 
+// unitSuffix returns the unit to append to a number on an axis, or "". It accepts only known units, since a label may
+// also end in a symbol such as "(n)".
+func unitSuffix(a chart.Axis) string {
+	_, unit := colname.Split(a.Label)
+	if a.Names != nil || a.Clock || !slices.Contains([]string{"ns", "µs", "ms", "s", "%", "ppm"}, unit) {
+		return ""
+	}
+	return " " + unit
+}
+
 // positionName names a position on an axis: a name by itself, and a number with the label, as in "margin 250 ms".
 func positionName(a chart.Axis, at float64) string {
 	if a.Names != nil || a.Clock {

@@ -43,7 +43,8 @@ func ExampleBars() {
 	// For “acquire, far”, the value is 21.
 	// For “renew, far”, the value is 12.
 	// For “release, far”, the value is 9.
-	// A horizontal line labelled “budget” is drawn at 16.
+	// A horizontal line is drawn at 16 ms.
+	// Its label is “budget”.
 }
 
 func abortFacets() (*plots.Figure, error) {

@@ -30,18 +30,18 @@ func ExampleFailover() {
 	// Output:
 	// All bars share one linear scale.
 	// Confidence intervals are in parentheses.
-	// Panel 1 shows writes that overwrite newer work.
-	// With no failover, the count is 0 for fencing.
-	// With no failover, the count is 0 for strict fencing.
-	// With lossy failover, the count is 26 (17 to 38) for fencing.
-	// With lossy failover, the count is 2 (0 to 7) for strict fencing.
-	// With consensus, the count is 0 for fencing.
-	// With consensus, the count is 0 for strict fencing.
-	// Panel 2 shows writes refused before their lease was due to end.
-	// With no failover, the count is 0 for fencing.
-	// With no failover, the count is 0 for strict fencing.
-	// With lossy failover, the count is 166 (132 to 212) for fencing.
-	// With lossy failover, the count is 317 (271 to 363) for strict fencing.
-	// With consensus, the count is 0 for fencing.
-	// With consensus, the count is 0 for strict fencing.
+	// Panel 1 has the heading “writes that overwrite newer work”.
+	// With fencing and no failover, the count is 0.
+	// With strict fencing and no failover, the count is 0.
+	// With lossy failover and fencing, the count is 26 (17 to 38).
+	// With lossy failover and strict fencing, the count is 2 (0 to 7).
+	// With consensus and fencing, the count is 0.
+	// With consensus and strict fencing, the count is 0.
+	// Panel 2 has the heading “writes refused before their lease was due to end”.
+	// With fencing and no failover, the count is 0.
+	// With strict fencing and no failover, the count is 0.
+	// With lossy failover and fencing, the count is 166 (132 to 212).
+	// With lossy failover and strict fencing, the count is 317 (271 to 363).
+	// With consensus and fencing, the count is 0.
+	// With consensus and strict fencing, the count is 0.
 }

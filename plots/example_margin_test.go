@@ -34,9 +34,9 @@ func ExampleMargin() {
 	fmt.Println(strings.NewReplacer(". ", ".\n", "; ", ";\n", ", ", ",\n").Replace(figure.Alt))
 	// Output:
 	// The chart shows what a safety margin costs and how much damage remains.
-	// The x axis shows “safety margin of the check (s),
-	// on a lease of 3 s”.
-	// The margin runs from 0 to 2.5.
+	// The x axis shows the safety margin of the expiry check,
+	// from 0 to 2.5 s.
+	// The lease lasts 3 s.
 	// As the margin grows,
 	// the share of writes stopped goes from 26 % to 94 %.
 	// As the margin grows,
@@ -48,7 +48,7 @@ func ExampleMargin() {
 	// With fencing,
 	// the share of writes stopped is 17 %.
 	// With fencing,
-	// the share of writes that destroy newer work is zero (0 of 10,084 writes).
+	// the share of writes that destroy newer work is 0 % (none of the 10,084 writes).
 	// The shaded area shows aborted writes that would have been in time.
 	// They are 66 % of all attempts at the largest margin.
 	// At the chosen margin of 500 ms,
@@ -100,11 +100,13 @@ func ExampleMargin_postures() {
 	// 40 trials (seeds 1 to 40) used rmw true;
 	// fence 0.6.0.
 	// Bands are 95 % intervals.
-	// Open triangles mark upper limits where no event was seen.
+	// Where no event was seen,
+	// an open triangle marks the upper limit.
 	// The chosen margin of 600 ms was not measured.
 	// Its values are interpolated.
 	// The nearest measured margin is 500 ms.
-	// A band that is cut off continues below the axis.
+	// Where a band reaches the bottom of the chart,
+	// it continues below the axis.
 }
 
 func ExampleWildMargins() {

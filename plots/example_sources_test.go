@@ -31,20 +31,20 @@ func ExampleSources() {
 	// Output:
 	// All bars share one linear scale.
 	// Confidence intervals are in parentheses.
-	// Panel 1 shows writes that destroy newer work.
-	// With pauses, the count is 241 (222 to 260) for no protection.
-	// With pauses, the count is 4 (1 to 10) for expiry check.
-	// With pauses, the count is 0 for fencing.
-	// With delay, the count is 0 (0 to 3) for no protection.
-	// With delay, the count is 0 (0 to 3) for expiry check.
-	// With delay, the count is 0 for fencing.
-	// With clock steps, the count is 0 (0 to 3) for no protection.
-	// With clock steps, the count is 0 (0 to 3) for expiry check.
-	// With clock steps, the count is 0 for fencing.
-	// With clock drift, the count is 0 (0 to 3) for no protection.
-	// With clock drift, the count is 0 (0 to 3) for expiry check.
-	// With clock drift, the count is 0 for fencing.
-	// With the faults together, the count is 243 (224 to 262) for no protection.
-	// With the faults together, the count is 4 (1 to 10) for expiry check.
-	// With the faults together, the count is 0 for fencing
+	// Panel 1 has the heading “writes that destroy newer work”.
+	// With pauses and no protection, the count is 241 (222 to 260).
+	// With pauses and expiry check, the count is 4 (1 to 10).
+	// With pauses and fencing, the count is 0.
+	// With delay and no protection, the count is 0 (0 to 3).
+	// With delay and expiry check, the count is 0 (0 to 3).
+	// With delay and fencing, the count is 0.
+	// With clock steps and no protection, the count is 0 (0 to 3).
+	// With clock steps and expiry check, the count is 0 (0 to 3).
+	// With clock steps and fencing, the count is 0.
+	// With clock drift and no protection, the count is 0 (0 to 3).
+	// With clock drift and expiry check, the count is 0 (0 to 3).
+	// With clock drift and fencing, the count is 0.
+	// With the combined faults and no protection, the count is 243 (224 to 262).
+	// With the combined faults and expiry check, the count is 4 (1 to 10).
+	// With the combined faults and fencing, the count is 0
 }

@@ -255,7 +255,7 @@ func (b chartBody) words() (caption, alt string) {
 	if over != "" {
 		caption, alt = sentences(caption, over), sentences(alt, over)
 	}
-	alt = strings.Join(append([]string{strings.TrimSuffix(alt, ".")}, b.Annotations()...), ". ")
+	alt = strings.Join(append([]string{strings.TrimSuffix(alt, ".")}, b.Annotations(unitSuffix)...), ". ")
 	return sentences(caption, b.cutSentence()), canvas.PlainText(alt) + "."
 }
 
@@ -275,7 +275,7 @@ func cutSentence(c *chart.Chart, points []chart.XY, noun string) string {
 }
 
 // openEnds explains an interval whose lower end is not drawn.
-const openEnds = "An interval that is cut off continues below the axis"
+const openEnds = "Where an interval reaches the bottom of the chart, it continues below the axis"
 
 // finished returns a chart with settings applied, and reports those that cannot be drawn.
 func (t *table) finished(c chart.Chart, f Finish) *chart.Chart {

@@ -109,7 +109,7 @@ func TestLeaseLanesNameEveryMarkWithoutOverlap(t *testing.T) {
 func TestTheTitleOfLeaseLanesCountsAsTheEngineDoes(t *testing.T) {
 	number := func(title, before string) int64 {
 		var sum int64
-		for _, m := range regexp.MustCompile(`(\w+) (?:unlocked writes? |writes? with a lease |more )?(?:is |are )?(?:`+
+		for _, m := range regexp.MustCompile(`(\w+) (?:(?:other )?(?:unlocked )?writes? )?(?:is |are )?(?:`+
 			before+`)`).
 			FindAllStringSubmatch(strings.ToLower(title), -1) {
 			n, _ := strconv.Atoi(m[1])
@@ -117,7 +117,7 @@ func TestTheTitleOfLeaseLanesCountsAsTheEngineDoes(t *testing.T) {
 		}
 		return sum
 	}
-	counting := regexp.MustCompile(`^\w+ unlocked write[^.]*(\. \w+ more [^.]*)?`)
+	counting := regexp.MustCompile(`^\w+ unlocked write[^.]*(\. \w+ other [^.]*)?`)
 	compared := 0
 	for seed := range uint64(fewer(200, 40)) {
 		p, posture := variedRun(seed)

@@ -134,7 +134,7 @@ func TestMarginWordsFollowTheCounts(t *testing.T) {
 		{"other runs", countedFrame(frame.Ints("sent", []int64{750, 200, 1000, 1000})),
 			[]string{"not shaded"}, []string{"good writes:", "up to"}},
 		{"damage ends", countedFrame(frame.Ints("work_destroyed", []int64{20, 0, 160, 0}),
-			frame.Ints("newer_overwritten", []int64{20, 0, 160, 0})), []string{"to zero (0 of 1,000 writes)"},
+			frame.Ints("newer_overwritten", []int64{20, 0, 160, 0})), []string{"to 0 % (none of the 1,000 writes)"},
 			[]string{"still"}},
 		{"no damage", countedFrame(frame.Ints("work_destroyed", zeros), frame.Ints("newer_overwritten", zeros),
 			frame.Ints("refused", zeros)),

@@ -123,7 +123,7 @@ func (d *marginData) weightedBandNote() string {
 		bands = strings.Replace(bands, "Bands", "Bars", 1)
 	}
 	if bases := d.limitBases(); len(bases) > 0 {
-		limits = "Open triangles are upper limits of rates without an estimate"
+		limits = "Where a rate has no estimate, an open triangle marks its upper limit"
 		if bases = slices.DeleteFunc(bases, func(s string) bool { return s == "" }); len(bases) > 0 {
 			limits += " (" + textutil.Join(bases, "or") + ")"
 		}

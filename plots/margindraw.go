@@ -76,13 +76,18 @@ func (d *marginData) settings(panel int) Finish {
 	return f
 }
 
+// hasDefaultX reports whether the x axis shows the margin under its default label.
+func (d *marginData) hasDefaultX() bool {
+	return d.X == marginColumn && d.XLabel == "" && d.Lower.X.Label == ""
+}
+
 func (d *marginData) xAxis() chart.Axis {
 	first, last := d.span()
 	a := chart.Axis{Label: Label(d.t.f, d.X), Values: []float64{first, last}, Exact: first < last}
 	if first > 0 && first < last/2 {
 		a.Values[0] = 0
 	}
-	if d.X != marginColumn || d.XLabel != "" || d.Lower.X.Label != "" {
+	if !d.hasDefaultX() {
 		return a
 	}
 	a.Label = "safety margin of the check (ms)"

@@ -90,7 +90,7 @@ func (d *marginData) valueWords(q *quantity, row int) []string {
 func (d *marginData) valueProse(q *quantity, row int) string {
 	words := d.valueWords(q, row)
 	if !d.weighted && len(words) > 1 {
-		return "zero (" + words[0] + " writes)"
+		return "0 % (none of the " + frame.Grouped(int64(d.attempts[row])) + " writes)"
 	}
 	return words[0]
 }
@@ -252,7 +252,7 @@ func (d *marginData) notes() string {
 	notes = append(notes, d.remarks...)
 	notes = append(notes, d.chosenNote())
 	if slices.ContainsFunc(d.panels[1:], func(q *quantity) bool { return q.chart.Y.HidesAny(q.chart.Y.Lows) }) {
-		notes = append(notes, "A band that is cut off continues below the axis")
+		notes = append(notes, "Where a band reaches the bottom of the chart, it continues below the axis")
 	}
 	for _, q := range d.panels {
 		var points []chart.XY
@@ -278,7 +278,7 @@ func (d *marginData) bandNote() string {
 			note = "Bars are " + q.interval + "s"
 		}
 		if d.hasUpperLimits() {
-			note += ". Open triangles mark upper limits where no event was seen"
+			note += ". Where no event was seen, an open triangle marks the upper limit"
 		}
 		return note
 	}
@@ -309,12 +309,15 @@ func (d *marginData) chosenNote() string {
 // alt describes the figure from its data.
 func (d *marginData) alt() string {
 	first, last := d.span()
-	over := "is " + numfmt.Full(d.x.InUnit(first))
-	if first != last {
-		over = "runs from " + numfmt.Full(d.x.InUnit(first)) + " to " + numfmt.Full(d.x.InUnit(last))
+	axis := "The x axis shows " + quotedLabel(d.x) + ", " + rangeText(d.x.InUnit(first), d.x.InUnit(last), "at ")
+	if d.hasDefaultX() {
+		axis = "The x axis shows the safety margin of the expiry check, " + rangeText(first/1000, last/1000, "at ") +
+			" s"
+		if d.Lease > 0 {
+			axis += ". The lease lasts " + timetext.Exact(d.Lease)
+		}
 	}
-	parts := []string{"The chart shows what a safety margin costs and how much damage remains",
-		"The x axis shows " + quotedLabel(d.x), "The margin " + over, d.lead()}
+	parts := []string{"The chart shows what a safety margin costs and how much damage remains", axis, d.lead()}
 	for _, r := range d.references() {
 		value := func(r *protection, q *quantity) string { return "is " + d.valueProse(q, r.rows[0]) }
 		parts = append(parts, d.inEachPanel("With "+d.nameOf(r), []*protection{r}, value))

@@ -118,17 +118,18 @@ func (r *results) flagSentences(log bool, place func(row int) string) string {
 	parts := []string{r.gapSentences(log, place)}
 	limits := r.rowsOf(upperLimit, log, r.all())
 	if limits != nil {
-		why := "no event was seen"
+		why := "No event was seen"
 		if r.bases != nil {
-			why = "there is no estimate (" + textutil.Join(distinct(r.basesOf(limits)), "or") + ")"
+			why = "There is no estimate (" + textutil.Join(distinct(r.basesOf(limits)), "or") + ")"
 		} else if r.key(log).limits == limitOnly {
-			why = "nothing more is known"
+			why = "There is no estimate"
 		}
-		parts = append(parts, "Open triangles are upper limits, because "+why+" "+places(limits, place, len(r.ys)))
+		parts = append(parts, why+" "+places(limits, place, len(r.ys)),
+			"Open triangles mark the upper limits there")
 	}
 	if rows := r.rowsOf(lowerLimit, log, r.all()); rows != nil {
-		parts = append(parts, "Open triangles that point up are lower limits, because there is no finite estimate "+
-			places(rows, place, len(r.ys)))
+		parts = append(parts, "There is no finite estimate "+places(rows, place, len(r.ys)),
+			"Open triangles that point up mark the lower limits there")
 	}
 	if rows := r.rowsOf(noneSeen, log, r.all()); rows != nil {
 		parts = append(parts, "Open diamonds show that no event was seen "+places(rows, place, len(r.ys)))

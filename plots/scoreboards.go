@@ -103,7 +103,7 @@ func arrangeSources(b *barTable) (note string) {
 		for k := range rows {
 			if rows[k].name == "all" {
 				rows[k].ruled, rows[k].strong = k > 0, false
-				rows[k].condition = "With the faults together"
+				rows[k].condition = "With the combined faults"
 				note = "“Together” means pauses, delay and clock steps"
 			}
 			rows[k].name = cmp.Or(words[rows[k].name], rows[k].name)

@@ -35,7 +35,7 @@ func (o Sky) Figure(sky, fixes, ellipse frame.Frame) (*Figure, error) {
 		return nil, err
 	}
 	fig := newFigure(squares{d.above, d.ground})
-	fig.Title = cmp.Or(o.Title, "The sky and the error ellipse")
+	fig.Title = cmp.Or(o.Title, "Where the satellites are, and how far the computed positions scatter")
 	fig.widen(DoubleColumn)
 	fig.Caption = sentences(fixes.Caption(), sky.Caption(),
 		"The rings in the sky plot mark the horizon and elevations of 30° and 60°")

@@ -109,17 +109,17 @@ func (c *Chart) Check() []error {
 	return errs
 }
 
-// Annotations describes the reference lines and notes in words.
-func (c *Chart) Annotations() (phrases []string) {
+// Annotations describes the reference lines and notes in words. It appends the result of unit to each position.
+func (c *Chart) Annotations(unit func(Axis) string) (phrases []string) {
 	for _, r := range c.references {
 		axis, line := c.Y, "A horizontal line"
 		if r.Upright {
 			axis, line = c.X, "A vertical line"
 		}
+		phrases = append(phrases, line+" is drawn at "+axis.Prose(r.At)+unit(axis))
 		if r.Label != "" {
-			line += " labelled “" + r.Label + "”"
+			phrases = append(phrases, "Its label is “"+r.Label+"”")
 		}
-		phrases = append(phrases, line+" is drawn at "+axis.Prose(r.At))
 	}
 	for _, n := range c.notes {
 		phrases = append(phrases, "A point is labelled “"+n.Text+"”")

@@ -89,9 +89,9 @@ func (f *findings) writes() string {
 	if late > 1 && f.applied >= manyTimely {
 		timely = slices.Insert(timely, 0, count{f.applied, "applied"})
 	}
-	inTime := counts("write with a lease is", "writes with a lease are", timely...)
+	inTime := counts("write is", "writes are", timely...)
 	if inTime != "" {
-		inTime = ". " + textutil.Capitalize(inTime)
+		inTime = ". Under a valid lease, " + inTime
 	}
 	switch {
 	case late == 1:
@@ -122,7 +122,8 @@ func (f *findings) unlockedSentence() string {
 		return textutil.Capitalize(counts("unlocked write is", "unlocked writes are", rest...))
 	}
 	text := counts("unlocked write destroys", "unlocked writes destroy", count{f.destroyed, "newer work"})
-	return textutil.Sentences(textutil.Capitalize(text), counts("more is", "more are", rest...))
+	return textutil.Sentences(textutil.Capitalize(text),
+		counts("other unlocked write is", "other unlocked writes are", rest...))
 }
 
 type count struct {
@@ -130,7 +131,7 @@ type count struct {
 	what string
 }
 
-// counts lists the counts that are not 0, as in "one write is refused, 12 aborted". The first number is followed by
+// counts lists the counts that are not 0, as in "one write is refused and 12 aborted". The first number is followed by
 // one or many.
 func counts(one, many string, all ...count) string {
 	all = sliceutil.Where(all, func(c count) bool { return c.n > 0 })
@@ -142,7 +143,7 @@ func counts(one, many string, all ...count) string {
 	default:
 		all[0].what = many + " " + all[0].what
 	}
-	return strings.Join(sliceutil.Map(all, func(c count) string { return spelled(c.n) + " " + c.what }), ", ")
+	return textutil.Join(sliceutil.Map(all, func(c count) string { return spelled(c.n) + " " + c.what }), "and")
 }
 
 // spelled returns a small number as a word, so that nobody takes it for a token or a client.
