@@ -137,18 +137,18 @@ func shares(experiments []Experiment) string {
 			continue
 		}
 		work := p.Work.Of(p.Lease)
-		text := fmt.Sprintf("%v to %v at lease %v", work.Min(), work.Max(), p.Lease)
+		text := fmt.Sprintf("%v to %v with a %v lease", work.Min(), work.Max(), p.Lease)
 		if work.Mean() > lease.Longest { // the mean may be infinite
-			text = fmt.Sprintf("%v at lease %v", work, p.Lease)
+			text = fmt.Sprintf("%v with a %v lease", work, p.Lease)
 		} else if work.Max() > 20*work.Mean() { // a long tail, whose end says nothing
-			text = fmt.Sprintf("%v on average at lease %v", work.Mean(), p.Lease)
+			text = fmt.Sprintf("%v on average with a %v lease", work.Mean(), p.Lease)
 		}
 		lengths = append(lengths, text)
 	}
 	if lengths == nil {
 		return ""
 	}
-	return "the work takes " + some(sliceutil.Distinct(lengths))
+	return "the work takes " + textutil.Few(sliceutil.Distinct(lengths), 3, "and")
 }
 
 func grouped(n int) string { return frame.Grouped(int64(n)) }

@@ -151,7 +151,7 @@ func ExampleGrid() {
 		fencekit.Axis{Name: "pause", Values: []string{"uniform(1s,17s)", "lognormal(20ms,1.2)"}})
 	show(f, err, "lease_ms", "pause", "posture", "abort_pct", "work_destroyed")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters. Varied: lease (3s, 10s), pause (uniform(1s,17s), lognormal(20ms,1.2)); the work takes 390ms to 2.85s at lease 3s, 1.3s to 9.5s at lease 10s; fence 0.6.0
+	// 150 trials (seeds 1 to 150) used default parameters. The rows differ in lease (3s, 10s) and pause (uniform(1s,17s), lognormal(20ms,1.2)). The work takes 390ms to 2.85s with a 3s lease and 1.3s to 9.5s with a 10s lease; fence 0.6.0
 	// lease_ms  pause                posture  abort_pct  work_destroyed
 	//     3000  uniform(1s,17s)      check      25.3291              11
 	//     3000  lognormal(20ms,1.2)  check       0.0631               0
@@ -220,7 +220,7 @@ func ExampleExplain() {
 	fmt.Print(story)
 	// Output:
 	// C2.2: it destroyed another client's newer work
-	// Attempt C2.2 under fencing, seed 1: token 11, lease 3s
+	// Attempt C2.2 comes from seed 1, with the posture "fencing". The client has token 11 and a lease of 3s
 	//
 	//     43.687 s  C2 asks for the lock.
 	//     43.687 s  C2 is granted the lock with token 11 until 46.687 s.

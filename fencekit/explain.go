@@ -184,15 +184,12 @@ func (n *narrator) tell(at int32) Story {
 		n.say(g.LetGo, "This attempt began after the horizon, so it is not counted.")
 	}
 	n.aftermath(at)
-	title := fmt.Sprintf("Attempt %s under %s, %s: token %d, lease %v", hold, n.posture.Name, from(n.s), g.Token,
-		n.s.Params.Lease)
+	title := fmt.Sprintf("Attempt %s comes from %s, with the posture %q. The client has token %d and a lease of %v",
+		hold, from(n.s), n.posture.Name, g.Token, n.s.Params.Lease)
 	if n.posture.Check {
-		title += fmt.Sprintf(", margin %v", n.s.Params.Margin)
+		title += fmt.Sprintf(". The safety margin is %v", n.s.Params.Margin)
 	}
-	if n.model.change != "" {
-		title += "; " + n.model.change
-	}
-	return Story{Title: title, Sentences: n.out}
+	return Story{Title: textutil.Sentences(title, n.model.change), Sentences: n.out}
 }
 
 // from says where a schedule comes from.

@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // MaxGrid is the largest number of combinations of a grid.
@@ -82,7 +82,7 @@ func GridWith(ctx context.Context, e Experiment, opt GridOptions, axes ...Axis) 
 		return sliceutil.Map(axes, func(x Axis) frame.Column { return x.column(d.combinations, of) })
 	}
 	if opt.EachTrial {
-		e.note = joinNotes(append(notes, "one row per trial"))
+		e.note = joinNotes(append(notes, "the table has one row per trial"))
 		return d.eachTrial(ctx, &e, leadColumns)
 	}
 	rows, of, stopped := run(ctx, d.groups())
@@ -205,7 +205,7 @@ func (e *Experiment) gridNotes(axes []Axis, combinations []Experiment) ([]string
 }
 
 func joinNotes(notes []string) string {
-	return strings.Join(slices.DeleteFunc(notes, func(s string) bool { return s == "" }), "; ")
+	return textutil.Sentences("", notes...)
 }
 
 func varies(axes []Axis, name string) bool {
@@ -239,7 +239,7 @@ func variesIn(axes []Axis, combinations []Experiment) string {
 		}
 		parts = append(parts, fmt.Sprintf("%s (%s)", axis.Name, list))
 	}
-	return "varied: " + strings.Join(parts, ", ")
+	return "the rows differ in " + textutil.Join(parts, "and")
 }
 
 // Combinations returns the experiments that [Grid] would run, in order. It is an error if there are no axes, an axis
@@ -296,5 +296,8 @@ func ratesOf(experiments []Experiment) string {
 	if recorded != nil {
 		others = append([]string{"pause-rate " + some(recorded)}, others...)
 	}
-	return some(others)
+	if others == nil {
+		return ""
+	}
+	return "the rows use " + some(others)
 }

@@ -81,8 +81,8 @@ func TestGridNamesItsAxes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := "used default parameters. Varied: sources (none, pauses+delay), margin (0s … 2s, 5 values), " +
-		"rmw (true); fence "
+	want := "used default parameters. The rows differ in sources (none, pauses+delay), margin (0s … 2s, " +
+		"5 values) and rmw (true); fence "
 	if !strings.Contains(f.Caption(), want) {
 		t.Errorf("caption: got %s, want it to say %s", f.Caption(), want)
 	}
@@ -94,8 +94,8 @@ func TestGridSaysHowLongTheWorkIsThatVaries(t *testing.T) {
 	e.Trials, e.Params.Lease = 2, 2*time.Second
 	share := "work takes "
 	for _, c := range []struct{ values, want, without string }{
-		{"uniform(200ms,800ms)", "Varied: work (uniform(200ms,800ms)); fence", share},
-		{"uniform(0.1,0.2)", share + "200ms to 400ms at lease 2s; fence", "1.9s"},
+		{"uniform(200ms,800ms)", "The rows differ in work (uniform(200ms,800ms)); fence", share},
+		{"uniform(0.1,0.2)", share + "200ms to 400ms with a 2s lease; fence", "1.9s"},
 	} {
 		f, err := fencekit.Grid(t.Context(), e, fencekit.Axis{Name: "work", Values: []string{c.values}})
 		if err != nil || !strings.Contains(f.Caption(), c.want) || strings.Contains(f.Caption(), c.without) {

@@ -105,7 +105,8 @@ func TestTheCaptionNamesTheBiasOfTheStart(t *testing.T) {
 	} {
 		e, _ := withSettings(t, settings)
 		e.Trials = 10
-		if caption := frame.Must(Compare(t.Context(), e)).Caption(); strings.Contains(caption, longStallsNote) != want {
+		caption := frame.Must(Compare(t.Context(), e)).Caption()
+		if strings.Contains(strings.ToLower(caption), longStallsNote) != want {
 			t.Errorf("%s: the caption is %q", settings, caption)
 		}
 	}

@@ -130,10 +130,10 @@ func TestGridsSayWhichRateOfPausesIsUsed(t *testing.T) {
 		axes []fencekit.Axis
 		want string
 	}{
-		{[]fencekit.Axis{files}, "used pause-rate 0.02 with file(rated.csv,pause_ms), " +
+		{[]fencekit.Axis{files}, "The rows use pause-rate 0.02 with file(rated.csv,pause_ms), " +
 			"default pause-p = 0.29 with file(bare.csv,pause_ms); fence"},
 		{[]fencekit.Axis{{Name: "pause", Values: files.Values[:1]}},
-			"; default pause-p = 0.29 with file(rated.csv,pause_ms); fence"},
+			"The rows use default pause-p = 0.29 with file(rated.csv,pause_ms); fence"},
 		{[]fencekit.Axis{files, {Name: "pause-p", Values: []string{"0", "1"}}}, "pause-p (0, 1); fence"},
 	} {
 		f, err := fencekit.Grid(context.Background(), e, c.axes...)

@@ -38,7 +38,7 @@ func parseVersus(text string, axes []Axis, combinations []Experiment) (baseline,
 			i := max(0, slices.IndexFunc(axes, func(x Axis) bool { return strings.HasPrefix(name, x.Name) }))
 			example = axes[i].Name + ":" + strings.TrimSpace(axes[i].Values[0])
 		}
-		return baseline{}, fmt.Errorf("must be a varied parameter, a colon and one of its values, such as %s", example)
+		return baseline{}, fmt.Errorf("must name the baseline as PARAMETER:VALUE, such as %s", example)
 	}
 	if name == "posture" || name == "postures" {
 		i := slices.Index(postures, value)

@@ -95,7 +95,7 @@ func TestVersusAcceptsAnySpellingAndNamesTheBaseline(t *testing.T) {
 		e.Postures = lease.Published()
 		f := frame.Must(fencekit.GridWith(t.Context(), e, fencekit.GridOptions{Versus: versus}, axes...))
 		meaning := frame.Must(f.Column("refused_diff")).Meta.Meaning
-		if !strings.Contains(f.Caption(), "differences are relative to "+want) ||
+		if !strings.Contains(f.Caption(), "Differences are relative to "+want) ||
 			!strings.Contains(meaning, "row with "+want) {
 			t.Errorf("%s: got the caption %q and the meaning %q, want %q in both", versus, f.Caption(), meaning, want)
 		}

@@ -120,14 +120,14 @@ func (t telling) whole(cases []audit.Case) []document.Part {
 	for i, c := range cases {
 		parts = append(parts, document.Fold{Title: t.numbered(c), Open: i == 0, Parts: []document.Part{
 			document.List{Items: first(c.Account, t.rows)}, stepRows(c.Steps, t.rows, t.log.When),
-			document.Lines{"This case affects the following counters, which the end of the report defines: " +
+			document.Lines{"The table at the end of the report explains each counter. This case counts towards " +
 				textutil.Join(c.Counters, "and") + "."}, t.prevention(c)}})
 	}
 	if more := len(t.Cases) - len(cases); more > 0 {
 		parts = append(parts, document.Notes{"And " + andMore(more, "case")})
 	}
 	parts = slices.Concat(parts, t.guards(), t.holds(), t.writes())
-	notes := t.notes("assumed when reading the log")
+	notes := t.notes()
 	if views.Unjudged(t.log, &t.Report) {
 		return append(parts, document.Lines{nothingJudged}, notes)
 	}
@@ -143,10 +143,18 @@ func (t telling) prevention(c audit.Case) document.List {
 	return document.List{Title: "What would have prevented it:", Items: first(c.Prevention, t.rows)}
 }
 
-// notes says what the reader of the file assumed, behind a word, and what the rules assumed or passed over.
-func (t telling) notes(assumed string) document.Lines {
-	read := sliceutil.Map(t.log.Header.Remarks, func(remark string) string { return assumed + ": " + remark })
-	return append(read, views.AuditNotes(t.log, &t.Report)...)
+// notes says what the reader of the file assumed, and what the rules assumed or passed over.
+func (t telling) notes() document.Lines {
+	return append(readerNotes(t.log.Header.Remarks), views.AuditNotes(t.log, &t.Report)...)
+}
+
+// readerNotes lists the remarks of a file's reader under a sentence that introduces them.
+func readerNotes(remarks []string) []string {
+	if len(remarks) == 0 {
+		return nil
+	}
+	items := sliceutil.Map(remarks, func(remark string) string { return "- " + remark })
+	return append([]string{"This is what Fence skipped or assumed when reading the log:"}, items...)
 }
 
 // nothingJudged is said in place of findings, so that nobody takes a log without a verdict for a sound one.
@@ -160,7 +168,7 @@ func (t telling) found(listed int) string {
 	case r.Found == 0:
 		return "findings: none"
 	case r.Found > listed && listed > 0:
-		return fmt.Sprintf("findings: %d; the first %d are listed below", r.Found, listed)
+		return fmt.Sprintf("findings: %d in total, of which the first %d are listed below", r.Found, listed)
 	}
 	return fmt.Sprintf("findings: %d", t.Report.Found)
 }

@@ -49,7 +49,7 @@ func (t telling) brief(last ...string) []document.Part {
 	if t.Tried > 0 {
 		parts = append(parts, t.guards()...)
 	}
-	notes := append(t.notes("assumed"), last...)
+	notes := append(t.notes(), last...)
 	if views.Unjudged(t.log, &t.Report) {
 		return append(parts, document.Lines{nothingJudged}, notes)
 	}

@@ -39,7 +39,7 @@ func (t telling) guards() []document.Part {
 		if g.Effect == nil {
 			notes = append(notes, `The row "`+g.Name+`" `+g.Note+".")
 		} else if g.Note != "" {
-			notes = append(notes, `Note on the row "`+g.Name+`": `+g.Note+".")
+			notes = append(notes, `For the protection "`+g.Name+`", note that `+g.Note+".")
 		}
 	}
 	return []document.Part{document.Heading("What each protection would have done"), table, document.List{Items: notes}}

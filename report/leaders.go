@@ -123,7 +123,7 @@ func (t election) briefly(source, command string) *document.Document {
 	return compose(nil, nil, more)
 }
 
-const oneCluster = "assumed: the hosts belong to one cluster; if not, audit each cluster separately"
+const oneCluster = "Fence assumed that the hosts belong to one cluster. If they do not, audit each cluster separately."
 
 // withoutLeastLimit removes the limit that matters least: the number of lines that were used, then the reminder of
 // clusters, and then the last one.
@@ -329,13 +329,13 @@ func (t election) verdict() document.Part {
 
 func (t election) limits() document.Lines {
 	header := &t.audited.log.Header
-	assumed := sliceutil.Map(header.Remarks, func(remark string) string { return "assumed: " + remark })
+	assumed := readerNotes(header.Remarks)
 	if len(t.Hosts) > 1 {
 		assumed = append(assumed, oneCluster)
 	}
 	if len(t.Hosts) > 1 && t.audited.log.Header.Doubt.Skew == 0 {
-		assumed = append(assumed, "assumed: the clocks of the hosts agree; if not, correct a clock with --offset, "+
-			"or set a tolerance with --skew")
+		assumed = append(assumed, "Fence assumed that the clocks of the hosts agree. If they do not, "+
+			"correct a clock with --offset, or set a tolerance with --skew.")
 	}
 	return append(assumed, sliceutil.Map(t.Notes, func(note string) string { return "note: " + note })...)
 }

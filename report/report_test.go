@@ -37,7 +37,7 @@ func TestEveryFormOfAnAuditHasTheSameNotes(t *testing.T) {
 			}
 			text := strings.Join(strings.Fields(b.String()+string(frame.Must(r.Bytes(format)))), " ")
 			for _, want := range []string{"read kindly", "unknown kinds: hiccup", s.Report.Remarks[0].Sentence,
-				"the rules did not check 1 pause event",
+				"Fence did not check 1 \"pause\" event",
 				"findings: ", "no work destroyed", "What would have prevented it", "x.log: 6 events"} {
 				if strings.Count(text, want) < 2 {
 					t.Errorf("%s, all %v: lacks %q", format, r.All, want)

@@ -72,8 +72,11 @@ func (r *reader) setMap(entries []string) error {
 		if name, unit, _ := strings.Cut(m.column, ":"); duration.Unit(unit) != 0 {
 			m.column, m.unit = name, duration.Unit(unit)
 		}
-		if !ok || m.field == "" || r.maps(m.field) {
-			return fmt.Errorf("map = %q: must be FIELD=COLUMN, such as time=ts, and name each field once", textfile.Clip(entry))
+		if !ok || m.field == "" {
+			return fmt.Errorf("map = %q: must be FIELD=COLUMN, such as time=ts", textfile.Clip(entry))
+		}
+		if r.maps(m.field) {
+			return fmt.Errorf("map = %q: this field already has a column; name each field once", textfile.Clip(entry))
 		}
 		r.mapped = append(r.mapped, m)
 	}

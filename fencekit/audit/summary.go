@@ -80,17 +80,18 @@ func (s *Story) sayHolds() string {
 	failed := int64(sliceutil.Count(h.holds, (*hold).failed))
 	unknown := int64(sliceutil.Count(h.holds, func(x *hold) bool { return x.outcome == holdUnknown }))
 	isInDoubt := s.Report.Unless != "" || h.doubt != nil && h.doubt.open[bothHeld] != ""
-	all := frame.Counted(len(h.holds), "lock hold")
+	all := "The log shows " + frame.Counted(len(h.holds), "use") + " of a lock"
 	switch {
 	case failed > 0:
-		return fmt.Sprintf("In %s of %s, the client worked or wrote without a valid lease.", frame.Grouped(failed), all)
+		return fmt.Sprintf("%s. In %s, the client worked or wrote without a valid lease.",
+			all, frame.Counted(failed, "use"))
 	case unknown > 0:
-		return fmt.Sprintf("For %[2]s of %[1]s, the log does not show whether the lease lasted long enough.",
-			all, frame.Grouped(unknown))
+		return fmt.Sprintf("%s. For %s, it does not show whether the lease lasted long enough.",
+			all, frame.Counted(unknown, "use"))
 	case h.counts[grants] == 0, isInDoubt:
 		return ""
 	}
-	return "The log shows " + frame.Counted(len(h.holds), "use") + " of a lock, and no work without a valid lease."
+	return all + ", and no work without a valid lease."
 }
 
 // sayWrites counts the writes that did damage.

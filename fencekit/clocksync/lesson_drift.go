@@ -19,7 +19,7 @@ func Resynchronise(ctx context.Context, delta time.Duration, ppm float64) (frame
 	rho, err := clock.PPM(ppm)
 	interval := float64(delta) * float64(clock.MaxRate) / float64(2*rho)
 	if err != nil || rho < 1 || ppm > 1000 {
-		return frame.Frame{}, pkg.Errorf("drift = %v: must be from 0.001 to 1000 ppm", ppm)
+		return frame.Frame{}, pkg.Errorf("drift = %v: must be from 0.001 to 1000 parts per million (ppm)", ppm)
 	}
 	if delta < 10*time.Microsecond {
 		return frame.Frame{}, pkg.Errorf("skew = %v: must be at least 10µs", delta)

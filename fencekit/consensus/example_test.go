@@ -20,5 +20,5 @@ func Example() {
 	}
 	// Output:
 	// all apply the same log: OK: the members agree on every log entry that they apply (4 in total)
-	// all apply the same log: Violated: at index 2, P1 applies r1 of term 1 and P5 applies no-op of term 2
+	// all apply the same log: Violated: the entries applied at index 2 differ. P1 applies “r1” from term 1, but P5 applies “no-op” from term 2
 }

@@ -175,24 +175,24 @@ func (o *oracle) explain(d *declaration) audit.Verdict {
 	why, cycle := "", arrows(d.cycle)
 	switch d.is {
 	case unjudged:
-		why = "the log does not show what each of them waits for and who holds it"
+		why = "The log does not show what each transaction waits for and who holds it"
 	case genuine:
-		why = "it is real: " + cycle
+		why = "The deadlock is real, and its cycle is " + cycle
 	case alreadyBroken:
-		why = "it was real, and the abort of a victim has already broken it"
+		why = "The deadlock was real, but the abort of a victim has already broken it"
 	case noCycle:
-		why = "it is a phantom, since there is no cycle"
+		why = "That deadlock does not exist, since there is no cycle of waiting transactions"
 	case onlyCollapsed:
-		why = "it is a phantom, since there is no cycle between branches. The cycle " + cycle +
+		why = "That deadlock does not exist, since there is no cycle between branches. The cycle " + cycle +
 			" appears only when the branches of a transaction are merged"
 	case onlyOverTime:
-		why = "it is a phantom, since a cycle appears only when views from different times are combined"
+		why = "That deadlock does not exist. A cycle appears only when views from different times are combined"
 	}
 	of := ""
 	if d.members != nil {
-		of = " of " + some(sliceutil.Map(d.members, func(t *transaction) string { return t.name }), ", ")
+		of = " that involves " + some(sliceutil.Map(d.members, func(t *transaction) string { return t.name }), ", ")
 	}
-	return protocol.Broken(d.witness, "%s declares a deadlock%s; %s", o.log.Events[d.at].Actor, of, why)
+	return protocol.Broken(d.witness, "%s declares a deadlock%s. %s", o.log.Events[d.at].Actor, of, why)
 }
 
 func arrows(cycle []string) string {

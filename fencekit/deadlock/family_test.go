@@ -25,7 +25,7 @@ func ExampleSmallestPhantom() {
 	fmt.Println(Family.JudgeBy(NoPhantom, p.Log, false).Sentence)
 	// Output:
 	// 2 processes: w(x); w(x)
-	// P1 declares a deadlock of T1; it is a phantom: there is no cycle
+	// P1 declares a deadlock that involves T1. That deadlock does not exist, since there is no cycle of waiting transactions
 }
 
 func ExampleInterleave() {

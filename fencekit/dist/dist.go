@@ -137,7 +137,7 @@ func newUniform(lo, hi time.Duration) (Dist, error) {
 		return Dist{}, err
 	}
 	if lo > hi {
-		return Dist{}, fmt.Errorf("uniform: the lower limit %v is above the upper limit %v", lo, hi)
+		return Dist{}, fmt.Errorf("the lower limit %v must not be above the upper limit %v", lo, hi)
 	}
 	return Dist{kind: uniform, lo: int64(lo), span: uint64(hi-lo) + 1}, nil
 }
@@ -163,7 +163,7 @@ func newUniformShare(lo, hi float64) (Dist, error) {
 		return Dist{}, err
 	}
 	if lo > hi {
-		return Dist{}, fmt.Errorf("uniform: the lower limit %v is above the upper limit %v", lo, hi)
+		return Dist{}, fmt.Errorf("the lower limit %v must not be above the upper limit %v", lo, hi)
 	}
 	if hi == 0 {
 		return newUniform(0, 0)
@@ -206,7 +206,7 @@ func newMixture(parts []Part) (Dist, error) {
 		m.add(i, p, sum)
 	}
 	if !(math.Abs(sum-1) <= 1e-9) {
-		return Dist{}, fmt.Errorf("mixture: the weights sum to %v, but must sum to 1", sum)
+		return Dist{}, fmt.Errorf("the weights of a mixture must sum to 1, but these sum to %v", sum)
 	}
 	if m.depth > maxDepth {
 		return Dist{}, fmt.Errorf("mixture: nested %d deep, at most %d", m.depth, maxDepth)

@@ -44,7 +44,7 @@ func ExampleParse() {
 	// Output:
 	// mix(0.15:uniform(50ms,540ms),0.85:uniform(5ms,40ms)) <nil>
 	// 5ms 540ms 63.375ms
-	// dist: parse: "uniform(17s,1s)": at 1: uniform: the lower limit 17s is above the upper limit 1s
+	// dist: parse: "uniform(17s,1s)": at 1: the lower limit 17s must not be above the upper limit 1s
 }
 
 func ExampleParseWith() {

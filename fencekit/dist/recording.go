@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/internal/durationtable"
 	"fence/internal/input/duration"
 	"fence/internal/input/textfile"
+	"fence/internal/usererr"
 )
 
 // A Recording is a column of durations read from a file, in the file's order.
@@ -69,7 +70,7 @@ func ReadTable(r io.Reader, name, column string) (Source, error) {
 		rec.Durations, err = t.Singly()
 	}
 	if err != nil {
-		return Source{}, fmt.Errorf("recording: %w", err)
+		return Source{}, usererr.Op("").Errorf("%v%w", usererr.Words{Go: "recording: "}, err)
 	}
 	s := Source{Recording: rec, Remark: t.Remark}
 	for _, o := range t.Omitted {

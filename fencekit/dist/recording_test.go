@@ -54,12 +54,12 @@ func TestReadRecordingErrors(t *testing.T) {
 		{"", "", "f.csv: the file is empty, want a header line and durations"},
 		{"# recorded: 3s\n\n", "", "f.csv: the file is empty, want a header line and durations"},
 		{"pause_ms\n", "", "f.csv: no durations below the header pause_ms"},
-		{"pause_ms,n\n1,2\n", "gap", `f.csv: no column "gap"; columns: pause_ms, n`},
-		{"pause,n\n1,2\n", "", "f.csv: no column has a unit; " +
-			"end a column's name in _ns, _us, _ms or _s, or write values such as 40ms; columns: pause, n"},
-		{"a,b\n", "", "f.csv: no column has a unit; " +
-			"end a column's name in _ns, _us, _ms or _s, or write values such as 40ms; columns: a, b"},
-		{"a,\x1b[31m\n1,2\n", "b", `f.csv: no column "b"; columns: a, "\x1b[31m"`},
+		{"pause_ms,n\n1,2\n", "gap", `f.csv: no column "gap". The columns are pause_ms, n`},
+		{"pause,n\n1,2\n", "", "f.csv: no column has a unit of time. End a column's name in _ns, _us, _ms or _s, " +
+			"or write values such as 40ms. The columns are pause, n"},
+		{"a,b\n", "", "f.csv: no column has a unit of time. End a column's name in _ns, _us, _ms or _s, " +
+			"or write values such as 40ms. The columns are a, b"},
+		{"a,\x1b[31m\n1,2\n", "b", `f.csv: no column "b". The columns are a, "\x1b[31m"`},
 		{"n,d_ms\n1,\"1,234\"\n", "",
 			`f.csv:2:3: column d_ms: "1,234" is ambiguous: it could mean 1234 or 1.234; write one of these instead`},
 		{"12ms\n13ms\n", "", `f.csv: the first line holds "12ms", want a header with the names of the columns`},

@@ -115,7 +115,11 @@ func (p *parser) fail(at int, format string, args ...any) { p.check(at, fmt.Erro
 // check is fail for an error that may be nil.
 func (p *parser) check(at int, err error) {
 	if err != nil && p.err == nil {
-		p.err = usererr.Op("").Errorf("at %v%d: %w", usererr.Words{Plain: "character "}, at+1, err)
+		position := usererr.Words{Go: fmt.Sprintf("at %d: ", at+1)}
+		if at > 0 {
+			position.Plain = fmt.Sprintf("at character %d: ", at+1)
+		}
+		p.err = usererr.Op("").Errorf("%v%w", position, err)
 	}
 }
 

@@ -100,10 +100,10 @@ func TestTextErrors(t *testing.T) {
 		{"lognormal(1s,2s)", `at 14: "2s" is not a number, want sigma, a number without a unit such as 1.2`},
 		{"mix(half:1s)", `at 5: "half" is not a number, want a weight such as 0.15, then a colon and a distribution`},
 		// what is out of range
-		{"uniform(17s,1s)", "at 1: uniform: the lower limit 17s is above the upper limit 1s"},
-		{"uniform(0.9,0.1)", "at 1: uniform: the lower limit 0.9 is above the upper limit 0.1"},
-		{"uniform(1s,0)", "at 1: uniform: the lower limit 1s is above the upper limit 0s"},
-		{"mix(0.5:1s,0.5:uniform(2s,1s))", "at 16: uniform: the lower limit 2s is above the upper limit 1s"},
+		{"uniform(17s,1s)", "at 1: the lower limit 17s must not be above the upper limit 1s"},
+		{"uniform(0.9,0.1)", "at 1: the lower limit 0.9 must not be above the upper limit 0.1"},
+		{"uniform(1s,0)", "at 1: the lower limit 1s must not be above the upper limit 0s"},
+		{"mix(0.5:1s,0.5:uniform(2s,1s))", "at 16: the lower limit 2s must not be above the upper limit 1s"},
 		{"-5ms", "at 1: -5ms is below 0"},
 		{"-0.5", "at 1: -0.5 is below 0"},
 		{"uniform(1s,-2s)", "at 12: -2s is below 0"},
@@ -113,7 +113,7 @@ func TestTextErrors(t *testing.T) {
 		{"lognormal(1s,-1)", "at 1: lognormal: sigma -1 is below 0"},
 		{"1e999", "at 1: 1e999 is larger than the largest supported number, 1.7976931348623157e+308"},
 		{"2562048h", "at 1: 2562048h is longer than the largest duration, 2562047h47m16.854775807s"},
-		{"mix(0.5:1s,0.6:2s)", "at 1: mixture: the weights sum to 1.1, but must sum to 1"},
+		{"mix(0.5:1s,0.6:2s)", "at 1: the weights of a mixture must sum to 1, but these sum to 1.1"},
 		{"mix(1.5:1s)", "at 1: mixture: weight 1.5 of part 1 is not a probability in [0,1]"},
 		{"mix(-0.5:1s)", "at 1: mixture: weight -0.5 of part 1 is not a probability in [0,1]"},
 		// what does not go together
@@ -127,7 +127,7 @@ func TestTextErrors(t *testing.T) {
 		// files
 		{"file(none.csv)", "at 6: open none.csv: file does not exist"},
 		{"file(empty.csv)", "at 6: recording: empty.csv: the file is empty, want a header line and durations"},
-		{"file(pauses.csv,x)", `at 6: recording: pauses.csv: no column "x"; columns: at, pause_ms, took`},
+		{"file(pauses.csv,x)", `at 6: recording: pauses.csv: no column "x". The columns are at, pause_ms, took`},
 		{"file(pauses.csv,at)", `at 6: recording: pauses.csv:4:1: column at: "1" has no unit`},
 	}
 	for _, c := range table {

@@ -172,7 +172,8 @@ func (v *violations) counts(p *Params) {
 		v.add("writes = %d: must be within [1, 1000]", p.Writes)
 	}
 	if p.FailoverLoses[0] < 0 || p.FailoverLoses[1] < p.FailoverLoses[0] || p.FailoverLoses[1] > 1_000_000 {
-		v.add("failover-loses = %d-%d: must be low-high with 0 <= low <= high <= 1000000",
+		v.add("failover-loses = %d-%d: must be a range with the lower number first, such as 1-5. "+
+			"Both numbers must be from 0 to 1000000",
 			p.FailoverLoses[0], p.FailoverLoses[1])
 	}
 }

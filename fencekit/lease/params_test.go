@@ -53,7 +53,7 @@ func TestValidateNamesWhatIsWrong(t *testing.T) {
 		{"fence of reads without reads", func(p *Params) { p.Fence = OnReadsAndWrites },
 			[]string{"needs read-modify-write"}},
 		{"failover loses", func(p *Params) { p.FailoverLoses = [2]int{3, 2} },
-			[]string{"failover-loses = 3-2", "low <= high"}},
+			[]string{"failover-loses = 3-2", "the lower number first"}},
 		{"no time passes", func(p *Params) {
 			p.Think, p.Work, p.Gap, p.Wire, p.PauseP = dist.Dist{}, dist.Dist{}, 0, dist.Dist{}, 0
 		}, []string{"think + work + gap + wire", "too short"}},

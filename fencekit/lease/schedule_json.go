@@ -196,13 +196,13 @@ func located(b []byte, err error) error {
 			offset += int64(max(0, valueOf(b, "params")))
 		}
 		err = wrongType{kind}
-	} else if e, ok := errors.AsType[*usererr.Error](err); ok && offset >= 0 {
-		err = cmp.Or(errors.Unwrap(e.Err), err) // drops the prefix that is added again below
+	} else if _, key, ok := strings.Cut(err.Error(), unknownFieldText); ok && offset >= 0 {
+		err = fmt.Errorf("the key %s is not allowed here; check its spelling, or remove it", key)
 	}
 	if offset < 0 || offset > int64(len(b)) {
 		return err
 	}
-	return pkg.Errorf("schedule: line %d: %w", 1+bytes.Count(b[:offset], []byte("\n")), err)
+	return pkg.Errorf("%vline %d: %w", usererr.Words{Go: "schedule: "}, 1+bytes.Count(b[:offset], []byte("\n")), err)
 }
 
 // inParams is an error in reading parameters.

@@ -166,14 +166,14 @@ func TestReadScheduleRefuses(t *testing.T) {
 			"before the previous one",
 		fields + `"clients":[{"attempts":[]}],"params":{"lease":"0s"}}`: "lease = 0s",
 		fields + `"clients":[{"attempts":[]}],"extra":1}`:               "extra",
-		"{\n\"format\":\"fence-schedule\",\n\"extra\" :1}": "schedule: line 3: json: " +
-			"unknown field \"extra\"",
+		"{\n\"format\":\"fence-schedule\",\n\"extra\" :1}": "schedule: line 3: " +
+			"the key \"extra\" is not allowed",
 		// lost is a field of a failover, and unknown in a client
 		fields + "\"failovers\":[{\"at\":\"1s\",\n\"lost\":1}]," +
-			"\n\"clients\":[{\"attempts\":[],\n\"lost\":1},\n{\"lost\":1}]}": "schedule: line 4: json: " +
-			"unknown field \"lost\"",
-		fields + "\n\"params\":{\"margn\":\"1s\"},\"clients\":[]}": "schedule: line 2: lease: parameters: json: " +
-			"unknown field",
+			"\n\"clients\":[{\"attempts\":[],\n\"lost\":1},\n{\"lost\":1}]}": "schedule: line 4: " +
+			"the key \"lost\" is not allowed",
+		fields + "\n\"params\":{\"margn\":\"1s\"},\"clients\":[]}": "schedule: line 2: " +
+			"the key \"margn\" is not allowed",
 
 		fields + "\n\"params\":\n{\"margin\":\"1s\",\n\"writes\":\"many\"},\"clients\":[]}": "line 4: ",
 		fields + `"\u0065xtra":1}`:   `unknown field "extra"`,

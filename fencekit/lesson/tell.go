@@ -181,9 +181,9 @@ func (s *stage) cost(out *Solution, setting protocol.Setting) string {
 	if formula := s.algorithm.Formulas[s.teaching.Cost]; formula != nil && !math.IsNaN(formula(setting)) {
 		written := s.family.FormulaText(s.algorithm, s.teaching.Cost, setting)
 		if value := short(formula(setting)); written == "" || written == value {
-			text += ". The algorithm's formula predicts " + value
+			text += ". In theory, that number is " + value
 		} else {
-			text += ". The algorithm's formula, " + written + ", predicts " + value
+			text += ". In theory, that number is " + written + ", which here comes to " + value
 		}
 	}
 	return strings.TrimSpace(text) + "."

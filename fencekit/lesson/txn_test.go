@@ -43,7 +43,7 @@ func TestTxnLessonsRefuse(t *testing.T) {
 		{"txn/2pl", "l1(x) u1(x) r1(x)", "", "T1 is not two-phase"},
 		{"txn/2pl", "S1(x) S1(y) u1(y) w1(x)", "", "T1 is not two-phase"},
 		{"txn/2pl", "l1(x) u1(y)", "", "T1 unlocks y, which it has not locked"},
-		{"txn/2pl", "r1(x) zz1", "", "must have a known verb"},
+		{"txn/2pl", "r1(x) zz1", "", "is not an operation that Fence knows"},
 		{"txn/2pl", "w1(x=5)", "", "a value"},
 		{"txn/2pl", "r1(x)", "processes: [T2]", "has no transaction T2"},
 		{"txn/2pl", "r1(x)", "processes: {T1: {ts: 5}}", "line 3: T1.ts: 2pl does not use timestamps"},

@@ -279,7 +279,7 @@ func readTraces(f *File) ([]*trace.Log, error) {
 func readApplication(f *File) ([]*trace.Log, error) {
 	l, err := f.options.rowOptions().Read(f.content())
 	if err != nil && f.what != "" && f.kind != Application {
-		err = fmt.Errorf("%w\nthe file looks like %s, which needs no --map", err, f.what)
+		err = fmt.Errorf("%w\nthe file looks like %s, which Fence reads without --map", err, f.what)
 	}
 	return f.one(l, err)
 }

@@ -306,7 +306,7 @@ func (f *File) mistaken() bool {
 
 func (f *File) refusal() error {
 	if f.command == "" {
-		return fmt.Errorf("%s: looks like %s", f.name, f.what)
+		return fmt.Errorf("%s: this file looks like %s", f.name, f.what)
 	}
-	return fmt.Errorf("%s: is %s; `%s` reads it", f.name, f.what, f.command)
+	return fmt.Errorf("%s: this file is %s. Use `%s` instead", f.name, f.what, f.command)
 }

@@ -18,7 +18,7 @@ func ExampleRead() {
 	fmt.Println(err)
 	// Output:
 	// spans <nil>
-	// ../../data/scenarios/checkout.yaml: is a scenario; `fence run FILE` reads it
+	// ../../data/scenarios/checkout.yaml: this file is a scenario. Use `fence run FILE` instead
 }
 
 func ExampleOptions_Open() {

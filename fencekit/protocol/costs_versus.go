@@ -49,7 +49,7 @@ func (f *Family) parseVersus(text string, rows []cost, varied []string) (baselin
 	name, value, _ := strings.Cut(text, ":")
 	name, value = strings.TrimSpace(name), strings.TrimSpace(value)
 	if name == "" || value == "" {
-		return baseline{}, fmt.Errorf("must be a varied parameter, a colon and one of its values, such as %s:%s",
+		return baseline{}, fmt.Errorf("must name the baseline as PARAMETER:VALUE, such as %s:%s",
 			varied[0], rows[0].text(varied[0]))
 	}
 	bare, inMilliseconds := strings.CutSuffix(name, "_ms")

@@ -2,7 +2,6 @@ package recordings
 
 import (
 	"cmp"
-	"fmt"
 	"io"
 	"slices"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"fence/fencekit/internal/durationtable"
 	"fence/internal/input/textfile"
 	"fence/internal/sliceutil"
+	"fence/internal/usererr"
 )
 
 // readTable reads a table for [Stops], with its counts, buckets and times.
@@ -19,7 +19,7 @@ func (r *reading) readTable(from io.Reader, recorded time.Duration) error {
 		durationtable.Options{Column: r.Column, Comment: r.ReadComment, MayBeEmpty: r.role == outages,
 			Pauses: r.role == pauses})
 	if err != nil {
-		return fmt.Errorf("recording: %w", err)
+		return usererr.Op("").Errorf("%v%w", usererr.Words{Go: "recording: "}, err)
 	}
 	r.Recorded = cmp.Or(recorded, r.Recorded)
 	r.stated, r.elapsed, r.requests, r.times = r.Recorded > 0, t.Sampled, t.Requests, t.Stamps

@@ -47,7 +47,7 @@ func (a *Advice) verdictOnCounted() string {
 		return "The recording cannot say whether the lease holds. No recorded fault would have ended the lease, " +
 			"but the recording may be incomplete."
 	case lost.Estimate == 0 && !enough:
-		return fmt.Sprintf("The recording cannot say whether the lease holds, because the recording is too short. "+
+		return fmt.Sprintf("The recording is too short to show whether the lease holds. "+
 			"The lease survives every recorded fault. The lease could still be lost as often as %s (95 %% confidence).",
 			ratetext.Often(lost.High))
 	case lost.Estimate == 0:
@@ -118,8 +118,8 @@ func (a *Advice) notCounted() string {
 	if deadline := cmp.Or(a.Proposed, &a.Lease).Deadline; deadline > 0 && a.Longest >= deadline {
 		all = append(all, "pauses during a renewal request")
 	}
-	all = append(all, "clock steps", "and a network that cuts off only the leader")
-	return "Fence did not count " + strings.Join(all, ", ") + "."
+	all = append(all, "clock steps", "network faults that isolate the leader")
+	return "Fence did not count " + textutil.Join(all, "or") + "."
 }
 
 func (a *Advice) notConsidered() string {
@@ -329,10 +329,10 @@ func (a *Advice) withoutLongPauses() string {
 	years, more := 1/a.today.losses(&a.today.pauses).heaviest/3, ""
 	switch {
 	case years < 30./365:
-		more = " If you record 3 months without such a pause, you can expect stale writes less than once a month. " +
-			"After 3 years without one, you can expect them less than once a year."
+		more = " A longer recording could lower that limit. Three months with no such pause would lower it to once " +
+			"a month, and three years to once a year."
 	case years < 1:
-		more = " If you record 3 years and still see no such pause, you can expect stale writes at most once a year."
+		more = " A recording of three years with no such pause would lower that limit to once a year."
 	}
 	opening := "This recording cannot show whether a lease of " + Seconds(a.Lease.Lasts) + " needs a fence"
 	if years >= 1/cmp.Or(a.Target, 1) && !a.doubted() {

@@ -154,7 +154,8 @@ func TestAdviceWithoutALongPause(t *testing.T) {
 	if rare, err := Advise(q); err != nil || rare.Options[0].Stale.High != a.Options[0].Stale.High {
 		t.Errorf("with rare writes: got %+v, %v", rare.Options[0], err)
 	}
-	for _, want := range []string{"cannot show whether a lease of 15 s", "record 3 months without such a pause", "3 years"} {
+	for _, want := range []string{"cannot show whether a lease of 15 s", "Three months with no such pause",
+		"three years"} {
 		if !strings.Contains(a.Sentence(), want) {
 			t.Errorf("got %q, want it to say %q", a.Sentence(), want)
 		}
@@ -173,8 +174,7 @@ func TestAdviceWithoutAnyPause(t *testing.T) {
 		t.Error(err)
 	}
 	for days, want := range map[time.Duration]string{
-		90: "every 30 days. If you record 3 years and still see no such pause, " +
-			"you can expect stale writes at most once a year.",
+		90:      "every 30 days. A recording of three years with no such pause would lower that limit to once a year.",
 		4 * 365: "every 16 months.",
 	} {
 		a, err := Advise(ask(preset(t, "kubernetes"), dist.Recording{Recorded: days * 24 * time.Hour}))

@@ -32,19 +32,23 @@ func TestReadSaysWhatIsWrong(t *testing.T) {
 			"line 9: a second YAML document begins; the file must have only one"},
 		{"a long file", "# " + strings.Repeat("x", maxBytes) + "\n", "the text is longer than 262144 bytes"},
 		{"an unknown key", head + "netwrok: []\n",
-			`line 9: netwrok: this is not a key of the scenario (did you mean "network"?); must be one of title, ` +
+			`line 9: netwrok: this is not a key of the scenario (did you mean "network"?). ` +
+				`The key must be one of title, ` +
 				`seed, until, max-events, nodes, network, faults, processes, expect`},
 		{"a key that is a list", head + "[a]: 1\n",
-			`line 9: "": this is not a key of the scenario; must be one of title, seed, until, max-events, nodes, ` +
+			`line 9: "": this is not a key of the scenario. ` +
+				`The key must be one of title, seed, until, max-events, nodes, ` +
 				`network, faults, processes, expect`},
 		{"a key twice", "nodes: [P2]\n" + head, "line 2: nodes: is given twice, first on line 1; " +
 			"must be given once\nline 4: processes: there is no node \"P1\" (did you mean \"P2\"?); " +
 			"must be one of P2\nline 9: to: there is no node \"P3\" (did you mean \"P2\"?); must be one of P2"},
-		{"no nodes", "processes: {}\n", "line 1: nodes: this key is missing; must be a list of nodes"},
+		{"no nodes", "processes: {}\n",
+			"line 1: nodes: this required key is missing. Its value must be a list of nodes"},
 		{"an empty list of nodes", "nodes: []\nprocesses: {}\n",
 			"line 1: nodes: is empty; must have at least one node"},
 		{"no processes", "nodes: [P1]\n",
-			"line 1: processes: this key is missing; must be a mapping from process names to their steps"},
+			"line 1: processes: this required key is missing. Its value must be a mapping from process names to " +
+				"their steps"},
 		{"no steps", "nodes: [P1]\nprocesses: {P1: []}\n", "line 2: processes: have no steps; must have at least one"},
 		{"a control character", "nodes: [\"P\x01\"]\n", "is not YAML: control characters are not allowed"},
 		{"no UTF-8", "nodes: [\"P\xff\"]\n", "line 1: byte 0xff is not UTF-8; save the file as UTF-8"},
@@ -81,7 +85,7 @@ func TestReadSaysWhatIsWrong(t *testing.T) {
 			`line 1: nodes: "P 1" is not a valid name; must be letters, digits and any of _ . ' -, beginning ` +
 				`with a letter, a digit or _, and at most 64 characters`},
 		{"a node without a name", "nodes:\n- {start: 1s}\nprocesses: {}\n",
-			"line 2: name: this key is missing; must be the name of the node"},
+			"line 2: name: this required key is missing. Its value must be the name of the node"},
 		{"a start in the past", "nodes: [{name: P1, start: -1s}]\nprocesses: {P1: [{local: A}]}\n", "line 1: start: -1s is negative; must be 0 or more"},
 		{"a key of a node", "nodes: [{name: P1, clok: {}}]\nprocesses: {P1: [{local: A}]}\n",
 			`line 1: clok: this is not a key of a node (did you mean "clock"?); ` +
@@ -89,23 +93,24 @@ func TestReadSaysWhatIsWrong(t *testing.T) {
 		{"a drift", "nodes: [{name: P1, clock: {drift: fast}}]\nprocesses: {P1: [{local: A}]}\n", `line 1: drift: is "fast"; must be parts per million within [-1000000, 1000000], such as 200ppm`},
 		{"clock steps", "nodes: [{name: P1, clock: {steps: [{at: 2s, by: 1s}, {at: 1s, by: 1s}, {at: " +
 			"3s}]}}]\nprocesses: {P1: [{local: A}]}\n",
-			"line 1: at: 1s is before the step at 2s; must be in ascending order\nline 1: by: this key is missing; " +
-				"must be the size of the step, such as 2s, or -2s to set the clock back"},
+			"line 1: at: 1s is before the step at 2s; must be in ascending order\nline 1: by: this required key is " +
+				"missing. Its value must be the size of the step, such as 2s, or -2s to set the clock back"},
 		// Processes.
 		{"the process of an unknown node", head + "  P9: []\n",
 			`line 9: processes: there is no node "P9" (did you mean "P1"?); must be one of P1, P2, P3`},
 		{"a process twice", head + "  P1: []\n", "line 9: P1: is given twice, first on line 3; must be given once"},
 		{"a process that is a word", head + "  P3: idle\n", `line 9: P3: is "idle"; must be a list of steps, or threads: {NAME: [steps]}`},
 		{"a thread in place of threads", head + "  P3: {thread: []}\n",
-			`line 9: thread: this is not a key of the process of P3 (did you mean "threads"?); must be one of threads` +
-				"\nline 9: threads: this key is missing; must be a mapping from the names of threads to " +
-				"lists of steps"},
+			`line 9: thread: this is not a key of the process of P3 (did you mean "threads"?). ` +
+				`The key must be one of threads` +
+				"\nline 9: threads: this required key is missing. Its value must be a mapping from the names of " +
+				"threads to lists of steps"},
 		{"a step of two verbs", head + "  P3: [{local: D, send: E, to: P1}]\n",
 			"line 9: step: has local, send; must have only one of " + verbs},
 		{"a step of no verb", head + "  P3: [{text: thinks}]\n",
 			"line 9: step: has no action; must have one of " + verbs},
 		{"a misspelt verb", head + "  P3: [{locl: D}]\n",
-			`line 9: locl: this is not a key of a step (did you mean "local"?); must be one of ` + verbs +
+			`line 9: locl: this is not a key of a step (did you mean "local"?). The key must be one of ` + verbs +
 				", message, to, type, text, after, at, sync\nline 9: step: has no action; must have one of " + verbs},
 		{"a step without a name", head + "  P3: [{local: }]\n", "line 9: local: is empty; must be the name of the event"},
 		{"a name twice", head + "  P3: [{local: A}]\n",
@@ -120,7 +125,7 @@ func TestReadSaysWhatIsWrong(t *testing.T) {
 			"add that process to the receivers of B (line 5)"},
 		// Messages.
 		{"no receiver", head + "  P3: [{send: D}]\n",
-			"line 9: to: this key is missing; must be a process, a list of processes, or all"},
+			"line 9: to: this required key is missing. Its value must be a process, a list of processes, or all"},
 		{"an empty list of receivers", head + "  P3: [{send: D, to: []}]\n",
 			"line 9: to: is empty; must have at least one process"},
 		{"an unknown receiver", head + "  P3: [{send: D, to: P4}]\n",
@@ -138,7 +143,8 @@ func TestReadSaysWhatIsWrong(t *testing.T) {
 		{"a message to others", head + "  P3: [{recv: D, message: m1}]\n",
 			"line 9: message: m1 is not sent to P3; add that process to the receivers of B (line 5)"},
 		{"a receipt of nothing", head + "  P3: [{recv: D}]\n",
-			"line 9: message: this key is missing; must be the name of the message that the step waits for"},
+			"line 9: message: this required key is missing. Its value must be the name of the message that the " +
+				"step waits for"},
 		{"a receipt twice", head[:strings.Index(head, "    - {call")] + "    - {recv: D, message: m1}\n",
 			"line 8: message: P2 receives m1 a second time, first on line 7; " +
 				"list it only once (duplicates made by the network are received automatically)"},
@@ -160,10 +166,10 @@ func TestReadSaysWhatIsWrong(t *testing.T) {
 		{"an unknown rule", head + "network: [{rule: dely, delay: 1ms}]\n",
 			`line 9: rule: unknown rule "dely" (did you mean "delay"?); must be one of delay, loss, duplicate, ` +
 				`reorder, fifo, drop, partition, hold`},
-		{"no rule", head + "network: [{delay: 1ms}]\n", "line 9: rule: this key is missing; must be one of delay, " +
-			"loss, duplicate, reorder, fifo, drop, partition, hold"},
+		{"no rule", head + "network: [{delay: 1ms}]\n", "line 9: rule: this required key is missing. " +
+			"Its value must be one of delay, loss, duplicate, reorder, fifo, drop, partition, hold"},
 		{"a delay of nothing", head + "network: [{rule: delay}]\n",
-			"line 9: delay: this key is missing; delay requires it"},
+			"line 9: delay: this key is missing, but every delay needs it"},
 		{"a delay of a share", head + "network: [{rule: delay, delay: 0.5}]\n", `line 9: delay: "0.5" has no units; must be a distribution of durations, such as 20ms, uniform(5ms,20ms) or exp(30ms)`},
 		{"a negative delay", head + "network: [{rule: delay, delay: -5ms}]\n", `line 9: delay: "-5ms": at 1: -5ms is below 0; must be a distribution of durations, such as 20ms, uniform(5ms,20ms) or exp(30ms)`},
 		{"a delay from a file", head + "network: [{rule: delay, delay: file(x.csv)}]\n",
@@ -172,7 +178,7 @@ func TestReadSaysWhatIsWrong(t *testing.T) {
 		{"a probability", head + "network: [{rule: loss, p: 1.5}]\n", `line 9: p: is "1.5"; must be a number within [0, 1]`},
 		{"no number at all", head + "network: [{rule: loss, p: NaN}]\n", `line 9: p: is "NaN"; must be a number within [0, 1]`},
 		{"a key of another rule", head + "network: [{rule: fifo, p: 0.5}]\n",
-			"line 9: p: this is not a key of fifo; must be one of rule, from, to, type, message, during"},
+			"line 9: p: this is not a key of fifo. The key must be one of rule, from, to, type, message, during"},
 		{"a rule from nowhere", head + "network: [{rule: drop, from: P4}]\n",
 			`line 9: from: there is no node "P4" (did you mean "P1"?); must be one of P1, P2, P3`},
 		{"a rule for no type", head + "network: [{rule: drop, type: reply}]\n", `line 9: type: there is no type "reply"; must be one of request`},
@@ -198,15 +204,16 @@ func TestReadSaysWhatIsWrong(t *testing.T) {
 			"must have one of crash, restart, pause, step, partition, heal, hold, release"},
 		{"two faults", head + "faults: [{at: 1s, crash: P1, restart: P1}]\n", "line 9: fault: has crash, restart; " +
 			"must have only one of crash, restart, pause, step, partition, heal, hold, release"},
-		{"a fault at no time", head + "faults: [{crash: P1}]\n", "line 9: at: this key is missing; crash requires it"},
+		{"a fault at no time", head + "faults: [{crash: P1}]\n",
+			"line 9: at: this key is missing, but every crash needs it"},
 		{"a fault of nobody", head + "faults: [{at: 1s, crash: P7}]\n",
 			`line 9: crash: there is no node "P7" (did you mean "P1"?); must be one of P1, P2, P3`},
 		{"a pause of no length", head + "faults: [{at: 1s, pause: P1}]\n",
-			"line 9: for: this key is missing; pause requires it"},
+			"line 9: for: this key is missing, but every pause needs it"},
 		{"a pause of something", head + "faults: [{at: 1s, pause: P1, for: 1s, what: clocks}]\n", `line 9: what: is "clocks"; must be all or timers`},
 		{"a crash that is not sure", head + "faults: [{at: 1s, crash: P1, stable: maybe}]\n", `line 9: stable: is "maybe"; must be true or false`},
 		{"a key of another fault", head + "faults: [{at: 1s, crash: P1, by: 1s}]\n",
-			"line 9: by: this is not a key of crash; must be one of at, crash, stable"},
+			"line 9: by: this is not a key of crash. The key must be one of at, crash, stable"},
 		{"a heal of nothing", head + "faults: [{at: 1s, heal: false}]\n",
 			`line 9: heal: is "false"; must be true (for all processes) or {a: [NODES], b: [NODES]}`},
 		{"a partition of everything", head + "faults: [{at: 1s, partition: true}]\n", `line 9: partition: is "true"; must be {a: [NODES], b: [NODES]}`},

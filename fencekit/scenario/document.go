@@ -117,7 +117,8 @@ func (r *reader) table(n *yaml.Node, what string, known ...string) (*table, bool
 	for i := 0; i+1 < len(n.Content) && r.flooded == nil; i += 2 {
 		key, value := r.seen(n.Content[i]), r.seen(n.Content[i+1])
 		if key.Kind != yaml.ScalarNode || !slices.Contains(known, key.Value) {
-			r.bad(key.Line, shown(key), "this is not a key of %s%s; must be one of %s", what, nearest(key.Value, known),
+			r.bad(key.Line, shown(key), "this is not a key of %s%s. The key must be one of %s",
+				what, nearest(key.Value, known),
 				joined(known))
 			continue
 		}

@@ -109,13 +109,13 @@ func (t *table) fits(kind string, allowed []string) bool {
 	before := len(t.r.problems)
 	for _, key := range t.keys {
 		if !slices.Contains(allowed, key.Value) && !slices.Contains(allowed, key.Value+"!") {
-			t.bad(key.Value, "this is not a key of %s; must be one of %s", kind,
+			t.bad(key.Value, "this is not a key of %s. The key must be one of %s", kind,
 				strings.ReplaceAll(joined(allowed), "!", ""))
 		}
 	}
 	for _, key := range allowed {
 		if name, must := strings.CutSuffix(key, "!"); must && !t.has(name) {
-			t.r.bad(t.line, name, "this key is missing; %s requires it", kind)
+			t.r.bad(t.line, name, "this key is missing, but every %s needs it", kind)
 		}
 	}
 	return len(t.r.problems) == before

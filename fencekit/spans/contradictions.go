@@ -19,8 +19,7 @@ func Contradictions(o *logical.Order) []string {
 		if from.IsUntimed() || to.IsUntimed() {
 			continue
 		}
-		all = append(all, fmt.Sprintf("timestamps show that %s %v before %s",
-			subject(to), c.By, cause(from, to, c.Why)))
+		all = append(all, fmt.Sprintf("%s %v before %s", subject(to), c.By, cause(from, to, c.Why)))
 	}
 	return all
 }
@@ -29,11 +28,11 @@ func Contradictions(o *logical.Order) []string {
 func subject(e *trace.Event) string {
 	switch kind := e.First("type"); {
 	case e.Kind == trace.KindLocal:
-		return fmt.Sprintf(`"%s" in %s comes`, e.First("text"), name(e))
+		return fmt.Sprintf(`"%s" in %s appears to come`, e.First("text"), name(e))
 	case e.Kind == trace.KindEnd, e.Kind == trace.KindRecv && (kind == "reply" || kind == "link"):
-		return name(e) + " ends"
+		return name(e) + " appears to end"
 	}
-	return name(e) + " starts"
+	return name(e) + " appears to start"
 }
 
 // cause says what the earlier event of a step is to the later one.
@@ -48,11 +47,11 @@ func cause(from, to *trace.Event, why logical.Reason) string {
 	case kind == "request":
 		return "its caller, " + name(from)
 	case kind == "link", from.Kind == trace.KindBegin && to.Kind == trace.KindEnd:
-		return "the start of " + name(from) + ", which it links to"
+		return "the start of its linked span, " + name(from)
 	case to.Kind == trace.KindEnd:
 		return "the end of its child, " + name(from)
 	}
-	return name(from) + ", which it follows"
+	return "its predecessor, " + name(from)
 }
 
 // name names the span of an event.

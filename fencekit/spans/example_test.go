@@ -57,7 +57,7 @@ func ExampleRead() {
 	// Output:
 	//   0s   checkout  begin  reserve stock (its clock: 0s)
 	//   0s   checkout  send   reserve stock (its clock: 0s)
-	//   0s  inventory  note   its clock is behind, so its events are shifted by 2.998s, the smallest shift that makes every message arrive after it was sent. A shift above 3.003s would make a reply arrive after its call had ended (its clock: -2.998s)
+	//   0s  inventory  note   its clock is behind, so its events are shifted by 2.998s. That is the smallest shift that makes every message arrive after it was sent. A shift above 3.003s would make a reply arrive after its call had ended (its clock: -2.998s)
 	//   0s  inventory  recv   POST /reserve (its clock: -2.998s)
 	//   0s  inventory  begin  POST /reserve (its clock: -2.998s)
 	//  3ms  inventory  local  locked the row (its clock: -2.995s)
@@ -73,7 +73,7 @@ func ExampleContradictions() {
 		fmt.Println(sentence)
 	}
 	// Output:
-	// timestamps show that "POST /reserve" of inventory starts 2.998s before its caller, "reserve stock" of checkout
+	// "POST /reserve" of inventory appears to start 2.998s before its caller, "reserve stock" of checkout
 }
 
 // An export of a running system, of which one service's spans have not arrived.
@@ -107,7 +107,7 @@ func ExampleReadJaeger() {
 	}
 	fmt.Println(spans.Contradictions(relation(log))[0])
 	// Output:
-	// timestamps show that "POST /reserve" of inventory starts 2.998s before its caller, "reserve stock" of checkout
+	// "POST /reserve" of inventory appears to start 2.998s before its caller, "reserve stock" of checkout
 }
 
 // OTLP alone, without recognising it.

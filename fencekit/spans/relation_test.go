@@ -349,8 +349,8 @@ func TestShiftIsTheLeast(t *testing.T) {
 			t.Errorf("no event %q in:\n%v", want, l.Events)
 		}
 	}
-	want := "B: its clock is behind, so its events are shifted by 2.99s, the smallest shift that makes every " +
-		"message arrive after it was sent. A shift above 3.01s would make a reply arrive after its call had ended"
+	want := "B: its clock is behind, so its events are shifted by 2.99s. That is the smallest shift that makes " +
+		"every message arrive after it was sent. A shift above 3.01s would make a reply arrive after its call had ended"
 	if notes(l)[0] != want {
 		t.Errorf("note: got %q, want %q", notes(l)[0], want)
 	}
@@ -458,8 +458,8 @@ func TestMostIsThatOfTheTightestReply(t *testing.T) {
 		made{service: "B", name: "serve", id: "4", parent: "3", kind: server, start: 215 - 3000, end: 295 - 3000},
 		made{service: "A", name: "call", id: "5", kind: client, start: 400, end: 500},
 		made{service: "B", name: "serve", id: "6", parent: "5", kind: server, start: 415 - 3000, end: 420 - 3000})
-	if got, want := notes(mustRead(t, Options{}, otlpOf(doc)))[0], "by 2.99s, the smallest shift that makes every "+
-		"message arrive after it was sent. A shift above 3.005s would"; !strings.Contains(got, want) {
+	if got, want := notes(mustRead(t, Options{}, otlpOf(doc)))[0], "by 2.99s. That is the smallest shift that makes "+
+		"every message arrive after it was sent. A shift above 3.005s would"; !strings.Contains(got, want) {
 		t.Errorf("note: got %q, want %q in it", got, want)
 	}
 }
@@ -492,8 +492,9 @@ func TestHostsOfOneService(t *testing.T) {
 		{service: "A", name: "forward", id: "2", parent: "1", kind: client, start: 1, end: 49},
 		{service: "A", name: "in", id: "3", parent: "2", kind: server, start: -2000, end: -1960},
 	}
-	later := "its clock on two is behind, so its events are shifted by 2.001s, the smallest shift that makes every " +
-		"message arrive after it was sent. A shift above 2.009s would make a reply arrive after its call had ended"
+	later := "its clock on two is behind, so its events are shifted by 2.001s. That is the smallest shift that " +
+		"makes every message arrive after it was sent. A shift above 2.009s would make a reply arrive after its " +
+		"call had ended"
 	for _, c := range []struct{ first, second, note string }{{"", "", noConstant}, {"one", "two", later}} {
 		doc[0].host, doc[1].host, doc[2].host = c.first, c.first, c.second
 		l := mustRead(t, Options{}, otlpOf(doc))
@@ -559,13 +560,13 @@ func TestContradictionsAreSaidWithNames(t *testing.T) {
 	}
 	got := Contradictions(mustOrder(t, mustRead(t, Options{}, otlpOf(doc))))
 	want := []string{
-		`timestamps show that "answer" of B starts 2.999s before its caller, "ask" of A`,
-		`timestamps show that "mail" of C ends 1ms before the start of "shop" of A, which it links to`,
-		`timestamps show that "sweep" of A ends 2ms before the start of "shop" of A, which it links to`,
-		`timestamps show that "step 2" in "shop" of A comes 10ms before "step 1", which precedes it in the span`,
-		`timestamps show that "step 3" in "shop" of A comes 25ms before "step 2", which precedes it in the span`,
-		`timestamps show that "ask" of A starts 1ms before "shop" of A, which it follows`,
-		`timestamps show that "shop" of A ends 20ms before "step 4", which precedes it in the span`,
+		`"answer" of B appears to start 2.999s before its caller, "ask" of A`,
+		`"mail" of C appears to end 1ms before the start of its linked span, "shop" of A`,
+		`"sweep" of A appears to end 2ms before the start of its linked span, "shop" of A`,
+		`"step 2" in "shop" of A appears to come 10ms before "step 1", which precedes it in the span`,
+		`"step 3" in "shop" of A appears to come 25ms before "step 2", which precedes it in the span`,
+		`"ask" of A appears to start 1ms before its predecessor, "shop" of A`,
+		`"shop" of A appears to end 20ms before "step 4", which precedes it in the span`,
 	}
 	slices.Sort(got)
 	slices.Sort(want)
@@ -573,7 +574,7 @@ func TestContradictionsAreSaidWithNames(t *testing.T) {
 		t.Errorf("got:\n%s\nwant:\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 	ahead := Contradictions(mustOrder(t, mustRead(t, Options{TrustStatus: true}, otlpOf(call(3010, 3090)))))
-	const early = `timestamps show that "call" of A ends 2.99s before the end of its call, "serve" of B`
+	const early = `"call" of A appears to end 2.99s before the end of its call, "serve" of B`
 	if want := []string{early}; !slices.Equal(ahead, want) {
 		t.Errorf("ahead: got %q, want %q", ahead, want)
 	}

@@ -50,19 +50,18 @@ func TestSamplesSayTheSame(t *testing.T) {
 	o := mustOrder(t, otlp)
 	checkLog(t, otlp, o)
 	want := []string{
-		`timestamps show that "POST /reserve" of inventory starts 2.9988s before ` +
+		`"POST /reserve" of inventory appears to start 2.9988s before ` +
 			`its caller, "reserve stock" of checkout`,
-		`timestamps show that "ship order" of inventory ends 2.9928s before ` +
-			`the start of "publish order" of checkout, ` +
-			"which it links to",
+		`"ship order" of inventory appears to end 2.9928s before ` +
+			`the start of its linked span, "publish order" of checkout`,
 	}
 	if got := Contradictions(o); !slices.Equal(got, want) {
 		t.Errorf("contradictions: got %q, want %q", got, want)
 	}
 	want = []string{
-		"inventory: its clock is behind, so its events are shifted by 2.9988s, the smallest shift that makes every " +
-			"message arrive after it was sent. A shift above 3.0012s would make a reply arrive after its " +
-			"call had ended",
+		"inventory: its clock is behind, so its events are shifted by 2.9988s. That is the smallest shift that " +
+			"makes every message arrive after it was sent. A shift above 3.0012s would make a reply arrive after " +
+			"its call had ended",
 		`payment: may have ended after its parent, "charge card" of checkout: the timestamps say so`,
 		`payment: may have ended after its parent, "look up points" of checkout: ` +
 			`the parent failed, perhaps without waiting for it`,

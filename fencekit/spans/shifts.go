@@ -162,8 +162,8 @@ func (b *builder) remark(by *shift) string {
 	case by.loose || by.by == 0:
 		return ""
 	}
-	text := fmt.Sprintf("%s is behind, so its events are shifted by %v, the smallest shift that makes every message arrive after it "+
-		"was sent", whose, time.Duration(by.by))
+	text := fmt.Sprintf("%s is behind, so its events are shifted by %v. That is the smallest shift that makes every "+
+		"message arrive after it was sent", whose, time.Duration(by.by))
 	if by.most > 0 {
 		text += fmt.Sprintf(". A shift above %v would make a reply arrive after its call had ended",
 			time.Duration(by.most))

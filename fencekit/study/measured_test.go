@@ -47,7 +47,7 @@ func TestABaselineIsZeroAndNamed(t *testing.T) {
 	s := Sweep("margin=0s,250ms,2s", "lease=3s,5s", "postures=check", "versus=margin:250ms", "trials=50")
 	one := s.Where("lease", "3s")
 	for _, f := range []Figure{one.Plot("margin", y), one.Bars("margin", y), s.Heatmap("margin", "lease", y)} {
-		wantShown(t, f, "baseline: margin 250ms", "differences are relative to margin 250ms")
+		wantShown(t, f, "baseline: margin 250ms", "Differences are relative to margin 250ms")
 		if slices.Contains(textsIn(f), "no value") {
 			t.Errorf("%s: the baseline is drawn as a gap", f.kind)
 		}

@@ -95,7 +95,7 @@ func TestLeastTakesARatePerYear(t *testing.T) {
 	if got := verdictsOf(plain.Least("lease", "work_destroyed<=1/year")); got[0] != string(undecided) {
 		t.Errorf("plain trials give the verdict %v", got)
 	}
-	wantAll(t, "a plain table", plain.String(), "No work was destroyed in 4 rows", "sampling=rare")
+	wantAll(t, "a plain table", plain.String(), "4 rows with no destroyed work", "sampling=rare")
 	// A recording that is too short for any loss is no all-clear.
 	for _, wire := range []string{"wire=5ms", "wire=exp(5ms)"} {
 		recorded := Sweep("lease=10s,20s", "work=2s", "sources=pauses+delay", "pause=file(../testdata/rare-pauses.csv)",

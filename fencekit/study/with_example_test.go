@@ -87,7 +87,7 @@ func ExampleTable_Lanes() {
 
 	curves.Figure() // nb.Show(curves, lanes) would show both
 	fmt.Println(lanes.Figure().Title)
-	// Output: Six unlocked writes are aborted. 10 writes with a lease are applied, seven aborted
+	// Output: Six unlocked writes are aborted. Under a valid lease, 10 writes are applied and seven aborted
 }
 
 // A metric can replay the writes under a rule at the resource. This fence forgets its highest token after 5 s.

@@ -11,18 +11,19 @@ import (
 
 // rules is also listed in docs/reference/glossary.md.
 var rules = map[string]string{
-	"error within the promised bound": "error within the guaranteed bound",
-	"every order is gone through":     "every order is explored",
-	"gets on after the faults":        "progress after the faults",
-	"no election circles":             "termination",
-	"no node takes itself out":        "no self-shutdown",
-	"one leader a term":               "one leader per term",
-	"one payload a version":           "one payload per version",
-	"runs to its end":                 "the simulation ends",
-	"stamps never regress":            "timestamps increase",
-	"stamps within the bound":         "timestamps within the bound",
-	"the votes decide":                "the decision follows the votes",
-	"timestamps tell writes apart":    "unique timestamps",
+	"a replaced leader writes no more": "no writes from a replaced leader",
+	"error within the promised bound":  "error within the guaranteed bound",
+	"every order is gone through":      "every order is explored",
+	"gets on after the faults":         "progress after the faults",
+	"no election circles":              "termination",
+	"no node takes itself out":         "no self-shutdown",
+	"one leader a term":                "one leader per term",
+	"one payload a version":            "one payload per version",
+	"runs to its end":                  "the simulation ends",
+	"stamps never regress":             "timestamps increase",
+	"stamps within the bound":          "timestamps within the bound",
+	"the votes decide":                 "the decision follows the votes",
+	"timestamps tell writes apart":     "unique timestamps",
 }
 
 // Rule returns the label of a rule, which for most rules is their name.
@@ -41,13 +42,13 @@ func RuleName(label string) string {
 var facts = map[string]string{
 	"Accounts":          "Final balances",
 	"Added at the end":  "Commits added to complete the schedule",
-	"Announcement":      "Announcement of termination",
 	"Applied writes":    "Clients whose writes were applied",
 	"Bound":             "Error bound",
 	"Can win":           "Processes whose initial logs can win an election",
 	"Correction":        "Clock correction",
 	"Error":             "Actual error",
 	"Holders":           "Lock holders in order",
+	"In transit":        "Recorded as in transit",
 	"Reading":           "Corrected time",
 	"Refused writes":    "Clients whose writes were refused",
 	"Tokens":            "Tokens that the client got",
@@ -57,7 +58,15 @@ var facts = map[string]string{
 }
 
 // Fact returns the label of a fact in a lesson's outcome, given its capitalised name.
-func Fact(name string) string { return cmp.Or(facts[name], name) }
+func Fact(name string) string {
+	if process, ok := strings.CutSuffix(name, " applies"); ok {
+		return "Versions that " + process + " applies"
+	}
+	if process, ok := strings.CutSuffix(name, " ends with"); ok {
+		return "Final value at the process " + process
+	}
+	return cmp.Or(facts[name], name)
+}
 
 // messages repeats the messages' Words methods, because a stored log has only their types. The algorithm is a prefix
 // of its name. It keeps a user's own message "done" from being relabelled.

@@ -1,6 +1,7 @@
 package usererr
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -9,8 +10,9 @@ import (
 func (op Op) Choose(what string, names []string, text string) (int, error) {
 	i := slices.Index(names, strings.TrimSpace(text))
 	if i < 0 {
-		hint := Words{Plain: Hint("did you mean %q? ", text, names)}
-		return 0, op.Errorf("unknown %s %q; %vmust be one of %s", what, text, hint, strings.Join(names, ", "))
+		end := cmp.Or(Hint("; did you mean %q?", text, names), ".")
+		hint := Words{Go: "; must be", Plain: end + " Choose"}
+		return 0, op.Errorf("unknown %s %q%v one of %s", what, text, hint, strings.Join(names, ", "))
 	}
 	return i, nil
 }

@@ -146,8 +146,8 @@ func (n *network) choose(name string) error {
 	}
 	wanted := sliceutil.Where(steady, func(m *machine) bool { return name == "" || m.name == name })
 	if len(wanted) == 0 {
-		return fmt.Errorf("reference = %q: must be a process that has messages and whose timestamps never run "+
-			"backwards, such as %s", name,
+		return fmt.Errorf("reference = %q: must be a process such as %s. The process must send or receive messages, "+
+			"and its timestamps must never run backwards", name,
 			textutil.Join(sliceutil.Map(steady[:min(len(steady), 5)], func(m *machine) string { return m.name }), "or"))
 	}
 	n.reference = slices.MaxFunc(wanted, func(a, b *machine) int { return len(a.points) - len(b.points) })

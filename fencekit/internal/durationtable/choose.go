@@ -68,10 +68,10 @@ func (t *sheet) choose(name string, rows int) (*column, error) {
 	}
 	switch {
 	case name != "":
-		return nil, fmt.Errorf("%s: no column %q; columns: %s", t.name, name, t.names(", "))
+		return nil, fmt.Errorf("%s: no column %q. The columns are %s", t.name, name, t.names(", "))
 	case timed == nil:
-		return nil, fmt.Errorf("%s: no column has a unit; end a column's name in _ns, _us, _ms or _s, "+
-			"or write values such as 40ms; columns: %s", t.name, t.names(", "))
+		return nil, fmt.Errorf("%s: no column has a unit of time. End a column's name in _ns, _us, _ms or _s, "+
+			"or write values such as 40ms. The columns are %s", t.name, t.names(", "))
 	case len(timed) == 1 || rows == 0:
 		return timed[0], cmp.Or(t.check(timed[0]), t.forgotten(timed[0]))
 	}

@@ -41,7 +41,8 @@ func Costs(items, writes int) (frame.Frame, error) {
 		return frame.Frame{}, pkg.Errorf("writes = %d: must be from 1 to 100", writes)
 	}
 	if items < writes || items > 1000 {
-		return frame.Frame{}, pkg.Errorf("items = %d: must be from %d (the number of writes) to 1000", items, writes)
+		return frame.Frame{}, pkg.Errorf("items = %d: must be from %d to 1000, "+
+			"because each write of a transaction needs its own item", items, writes)
 	}
 	names := sliceutil.Map(sliceutil.UpTo(items), func(i int) string { return fmt.Sprint("x", i) })
 	var rows []cost

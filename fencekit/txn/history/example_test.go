@@ -13,7 +13,7 @@ import (
 func Example() {
 	l, _ := history.Parse("r1(x) r2(y) w1(y) w2(x) c1 c2")
 	fmt.Println(history.Serialisable(l).Sentence)
-	// Output: the conflicts form the cycle T1 → T2 → T1; T1 read x without seeing T2's write; T2 read y without seeing T1's write
+	// Output: the conflicts form the cycle T1 → T2 → T1. T1 read x without seeing T2's write. T2 read y without seeing T1's write
 }
 
 func ExampleWriteEDN() {

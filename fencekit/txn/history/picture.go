@@ -24,15 +24,17 @@ func (c *Conflicts) Graphs() []*graph.Graph {
 	if shown == nil || len(c.Ops) == 0 {
 		return nil
 	}
-	g := &graph.Graph{Title: "Conflict graph: no cycle", Caption: "An arrow from A to B means that B must come " +
-		"after A. B read A's write (wr), overwrote A's write (ww), or overwrote a value that A read (rw)."}
+	g := &graph.Graph{Title: "The conflict graph has no cycle", Caption: "An arrow from A to B means that B must " +
+		"come after A. A label gives the kind of conflict, then the name of the item. For an item named x3, “wr x3” " +
+		"means that B read A's write of x3. “ww x3” means that B overwrote that write. " +
+		"“rw x3” means that B overwrote a value that A read."}
 	switch v, _ := c.Verdict(); {
 	case v.Outcome == audit.Unknown:
-		g.Title = "Conflict graph, verdict unknown: " + v.Sentence
+		g.Title = "The conflict graph gives no verdict: " + v.Sentence
 	case v.Outcome == audit.Violated && c.Cycle == nil:
-		g.Title = "No cycle, yet not serialisable: " + v.Sentence
+		g.Title = "There is no cycle, but the history is not serialisable: " + v.Sentence
 	case c.Cycle != nil:
-		g.Title = "Conflict graph: a cycle, so no serial order"
+		g.Title = "The conflict graph has a cycle, so the history is not serialisable"
 	}
 	if all := len(shown); all > maxDrawn {
 		if shown = c.cycleTxns(); shown == nil {

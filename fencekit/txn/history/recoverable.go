@@ -37,7 +37,7 @@ func (h *History) Recoverable() audit.Verdict {
 	if gap != "" || len(h.Ops) == 0 {
 		return protocol.Unknown("%s", cmp.Or(gap, "no transaction reads or writes an item"))
 	}
-	return protocol.Held("transactions committed only after the writers of the values that they read had committed")
+	return protocol.Held("whenever a transaction committed, the transactions that it read from had already committed")
 }
 
 // commitsEarly reports whether a reader committed while the write that it saw was not committed.

@@ -49,8 +49,8 @@ func RareAdvice(f frame.Frame, e *fencekit.Experiment, precision string) string 
 		return i >= 0 && !postureinfo.Prevents(e.Postures[i], &e.Params, k)
 	}
 	if n := rowsWithoutDamage(f, possible); n > 0 && (e.Params.Clients > 1 || hasColumn(f, "clients")) {
-		return "No work was destroyed in " + frame.Counted(n, "row") +
-			", but such damage may be too rare to appear in this many trials"
+		return "The table has " + frame.Counted(n, "row") +
+			" with no destroyed work. Such damage may be too rare to appear in this many trials"
 	}
 	if n := rareMisses(f, countersOf(precision), possible); n > 0 {
 		return "The target precision was not reached in " + frame.Counted(n, "row") + " with rare events"

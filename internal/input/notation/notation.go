@@ -145,12 +145,13 @@ func withBareItem(op Op, rest string) Op {
 
 // notAnOperation returns the error for a text that does not begin with an operation.
 func notAnOperation(text string) error {
-	const examples = "r1(x), w1(x), c1, a1, rl1(x), wl1(x), u1(x), T1:R(x) or commit(T1)"
+	const examples = "For transaction 1, write r1(x) to read x, w1(x) to write x, c1 to commit, or a1 to abort. " +
+		"To lock and unlock x, write rl1(x), wl1(x) and u1(x). The forms T1:R(x) and commit(T1) also work"
 	written := strings.Fields(text)[0]
 	if numbered.MatchString(text) {
-		return fmt.Errorf("%.30q is not an operation: must have a known verb, as in %s", written, examples)
+		return fmt.Errorf("%.30q is not an operation that Fence knows. %s", written, examples)
 	}
-	return fmt.Errorf("%.30q is not an operation: must name its transaction, as in %s", written, examples)
+	return fmt.Errorf("%.30q is not an operation, because it names no transaction. %s", written, examples)
 }
 
 // Digits replaces subscripts by ordinary digits.

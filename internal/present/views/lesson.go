@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/lesson"
 	"fence/fencekit/protocol"
 	"fence/fencekit/steps"
+	"fence/fencekit/trace"
 	"fence/internal/display"
 	"fence/internal/label"
 	"fence/internal/present/document"
@@ -51,7 +52,8 @@ func LessonGiven(s *lesson.Solution) []string {
 		case key == "assumed":
 			notes = append(notes, "We assume that "+value+".")
 		case key == "not shown":
-			notes = append(notes, "For brevity, the lesson hides the parts that mention "+value+".")
+			notes = append(notes, "For brevity, the lesson leaves out any action, message or result that mentions "+
+				value+".")
 		case key == "schedule":
 			notes = append(notes, "The schedule is "+value+" (r = read, w = write, c = commit, a = abort).")
 		case strings.ContainsAny(value, ", "):
@@ -72,7 +74,7 @@ func LessonGiven(s *lesson.Solution) []string {
 
 // LessonResults tells the outcome, the rules and the cost.
 func LessonResults(s *lesson.Solution) []string {
-	lines := sliceutil.Map(s.Outcome, func(f protocol.Fact) string { return label.Fact(f.Name) + ": " + f.Value + "." })
+	lines := sliceutil.Map(s.Outcome, func(f protocol.Fact) string { return factText(s.Log.Header.Family, f) })
 	var kept []string
 	lastReason := ""
 	for _, v := range s.Rules {
@@ -92,7 +94,7 @@ func LessonResults(s *lesson.Solution) []string {
 		if v.Sentence == lastReason {
 			line += " for the same reason."
 		} else {
-			line += ". That is because " + strings.TrimSuffix(v.Sentence, ".") + "."
+			line += ". " + asReason(s, strings.TrimSuffix(v.Sentence, ".")) + "."
 		}
 		lastReason = v.Sentence
 		lines = append(lines, line)
@@ -106,6 +108,44 @@ func LessonResults(s *lesson.Solution) []string {
 		lines = append(lines, s.Cost)
 	}
 	return append(lines, s.Remarks...)
+}
+
+// announcements has a sentence for each value of the termination family's fact "Announcement".
+var announcements = map[string]string{
+	"after the end": "Termination is announced after the end of all work.",
+	"too early":     "Termination is announced too early.",
+	"none":          "Termination is not announced.",
+}
+
+// factText formats a fact for display. The value itself cannot change, because lesson files compare it.
+func factText(family string, f protocol.Fact) string {
+	if text, ok := announcements[f.Value]; ok && f.Name == "Announcement" {
+		return text
+	}
+	values := strings.Split(f.Value, "; then ")
+	if family != "cut" || len(values) == 1 { // "cut" is the family in the logs of snapshots
+		return label.Fact(f.Name) + ": " + f.Value + "."
+	}
+	for i := range values {
+		values[i] += fmt.Sprintf(" in snapshot %d", i+1)
+	}
+	return label.Fact(f.Name) + ": " + strings.Join(values, ", and ") + "."
+}
+
+// asReason makes a sentence of a verdict's text. A name must keep its case, so a text that may begin with a lower-case
+// name gets an introduction instead of a capital letter.
+func asReason(s *lesson.Solution, text string) string {
+	word, _, _ := strings.Cut(text, " ")
+	word = strings.TrimSuffix(word, "'s")
+	mentions := func(e trace.Event) bool {
+		return e.Actor == word || slices.ContainsFunc(e.Fields, func(f trace.Field) bool { return f.Value == word })
+	}
+	isName := strings.ContainsAny(word, "0123456789") || textutil.Contains(s.Given[0], word) ||
+		slices.ContainsFunc(s.Log.Events, mentions)
+	if sentence := textutil.Capitalize(text); sentence == text || !isName {
+		return sentence
+	}
+	return "That is because " + text
 }
 
 // InitialStates lists what the lanes of a diagram start with. It is empty if they have no notes.

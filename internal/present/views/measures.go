@@ -13,7 +13,7 @@ func MeasureLabel(family string, m protocol.Measure) string {
 
 // measureLabels is indexed by a measure's name, or by its family and name.
 var measureLabels = map[string]string{
-	"messages_per_entry":     "messages per entry into the critical section",
+	"messages_per_entry":     "how many messages it takes to enter and leave the critical section once",
 	"handover_delay":         "the time to pass the lock on, measured in message delays",
 	"age_ms":                 "the time from first sending a version to applying it",
 	"most_waiting":           "the peak number of versions buffered at one consumer",

@@ -25,7 +25,8 @@ func AuditNotes(l *trace.Log, r *audit.Report) []string {
 			textutil.Count(passed, "event"), strings.Join(words, ", ")))
 	}
 	for _, x := range r.Remarks {
-		notes = append(notes, fmt.Sprintf("assumed: %s (%s)", x.Sentence, places(l, x.Count, x.First)))
+		notes = append(notes, fmt.Sprintf("Fence made this assumption for %s: %s.",
+			places(l, x.Count, x.First), x.Sentence))
 	}
 	notes = append(notes, uncheckedNotes(r)...)
 	if Unjudged(l, r) && slices.ContainsFunc(l.Events, hasMessage) {
@@ -36,22 +37,22 @@ func AuditNotes(l *trace.Log, r *audit.Report) []string {
 	return notes
 }
 
-// uncheckedNotes lists the events that no rule read, in one sentence for each reason.
+// uncheckedNotes lists the events that no rule read, in one note for each reason.
 func uncheckedNotes(r *audit.Report) []string {
 	var reasons []string
 	events := map[string][]string{} // by reason
 	for _, x := range r.Unjudged {
 		reason := ""
 		if x.Family != "" {
-			reason = ", because that needs family=" + x.Family
+			reason = ". To check such events, write family=" + x.Family + " in the log's header"
 		} else if x.Lacks != "" {
-			reason = ", because the " + x.Lacks + " field is missing"
+			reason = fmt.Sprintf(". Such events are checked only if they have a field named %q", x.Lacks)
 		}
 		reasons = append(reasons, reason)
-		events[reason] = append(events[reason], textutil.Count(x.Count, string(x.Kind)+" event"))
+		events[reason] = append(events[reason], textutil.Count(x.Count, `"`+string(x.Kind)+`" event`))
 	}
 	return sliceutil.Map(sliceutil.Distinct(reasons), func(reason string) string {
-		return "the rules did not check " + textutil.Join(events[reason], "and") + reason
+		return "Fence did not check " + textutil.Join(events[reason], "and") + reason + "."
 	})
 }
 

@@ -55,8 +55,8 @@ func TestLinearTakesWhatOthersSendAndNamesWhatTheyRead(t *testing.T) {
 		{writes + "5\n", exitFine, "OK"},
 		{writes + "nil\n", exitFinding, "Violated"},
 		{"{:process 0 :type :invoke :f :add :value 1}", exitBadInput, "check other workloads with Elle"},
-		{"r1(x) c1", exitBadInput, "`fence history FILE` reads it"},
-		{"nodes: [A]", exitBadInput, "`fence run FILE` reads it"},
+		{"r1(x) c1", exitBadInput, "`fence history FILE` instead"},
+		{"nodes: [A]", exitBadInput, "`fence run FILE` instead"},
 		{"time,actor,event,lock,token\n1,A,grant,L,1\n2,A,release,L,1\n", exitBadInput, "check it with fence audit"},
 	} {
 		if err := os.WriteFile(file, []byte(c.text), 0o600); err != nil {

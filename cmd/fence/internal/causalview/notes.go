@@ -22,8 +22,12 @@ func (h *Log) About() string {
 	if inside < len(h.log.Events) {
 		events += fmt.Sprintf(", %d of them", inside)
 	}
+	names := h.chains()
+	if h.names != nil { // the names of spans are long
+		names = textutil.Few(sliceutil.Map(h.procs, logical.Chain.String), 3, "")
+	}
 	return fmt.Sprintf("%s: %s in %s (%s); %s", h.Name, events,
-		textutil.Count(len(h.procs), "sequential process"), h.chains(), trace.Program)
+		textutil.Count(len(h.procs), "sequential process"), names, trace.Program)
 }
 
 // Whole is the table of all events, what is to be said of them, and the lanes.
@@ -33,6 +37,9 @@ func (h *Log) Whole(lanes string) *document.Table {
 	if len(s.Notes) == 0 {
 		s.Notes = []string{"timestamps agree with the order of events, and nothing had to be assumed"}
 	}
+	if h.names != nil && h.legend() != "" { // the caption of a trace does not give the order of a vector's entries
+		s.Notes = append(s.Notes, h.legend())
+	}
 	s.Drawing = lanes
 	return s
 }
@@ -41,7 +48,7 @@ func (h *Log) Whole(lanes string) *document.Table {
 func (h *Log) doubts() []string {
 	notes := h.noted()
 	for _, r := range h.order.Remarks() {
-		notes = append(notes, fmt.Sprintf("assumed: %s (%s)", r.Sentence, h.log.Places(r.Event)))
+		notes = append(notes, fmt.Sprintf("Fence made this assumption for %s: %s", h.log.Places(r.Event), r.Sentence))
 	}
 	return slices.Concat(notes, h.unclocked(), h.unknown(), h.stated())
 }
@@ -89,8 +96,8 @@ func (h *Log) unclocked() (notes []string) {
 	}
 	for _, a := range h.log.Actors() {
 		if lacks := without[a.Name]; wrong[a.Name] && !stepped[a.Name] && lacks != nil {
-			notes = append(notes, fmt.Sprintf("assumed: the clock of %s was correct at the events without a clock= "+
-				"field (%s), but wrong at other events",
+			notes = append(notes, fmt.Sprintf("Fence assumed that the clock of %s was correct at the events without "+
+				"a clock= field (%s), but wrong at other events",
 				a.Name, h.log.Places(lacks...)))
 		}
 	}
@@ -119,7 +126,8 @@ func (h *Log) unknown() []string {
 		total += count[k]
 		words[i] = views.UnknownKind(h.log, k, count[k], first[k])
 	}
-	return []string{fmt.Sprintf("assumed: %s of an unknown kind, each treated as a local step of its process: %s",
+	return []string{fmt.Sprintf("the log has %s of an unknown kind: %s. Fence treats such an event as a local step "+
+		"of its process",
 		textutil.Count(total, "event"), strings.Join(words, ", "))}
 }
 
@@ -140,9 +148,9 @@ func (h *Log) noted() (notes []string) {
 			continue
 		}
 		text, _ := e.Get("text")
-		whose := e.Actor
+		whose := `the service "` + e.Actor + `"`
 		if span, ok := e.Get("span"); ok {
-			whose = `"` + span + `" of ` + whose
+			whose = `the span "` + span + `" of ` + e.Actor
 		} else if e.First("input") == "file" {
 			whose = "the file"
 		}
@@ -151,9 +159,9 @@ func (h *Log) noted() (notes []string) {
 			text += ". Add --trust-status to decide this by the call's status instead"
 		}
 		if e.First("doubt") != "" { // the span is the subject of the text
-			notes = append(notes, "the span "+whose+" "+text)
+			notes = append(notes, whose+" "+text)
 		} else {
-			notes = append(notes, "note on "+whose+": "+text)
+			notes = append(notes, "for "+whose+", note that "+text)
 		}
 	}
 	return notes

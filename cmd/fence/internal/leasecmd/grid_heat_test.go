@@ -39,7 +39,7 @@ func TestAGridIsDrawn(t *testing.T) {
 		{"grid --trials 3 --sources all,drift --vary lease=2s,3s --vary drift=-200..200/200", []string{"\n          drift_ppm\nlease_ms ",
 			"\n (ms)  (ppm)  posture "}, nil},
 		{"grid --trials 3 --vary lease=2s,3s --vary work=0.1..0.3/0.1",
-			[]string{"Varied: lease (2s, 3s), work (0.1, 0.2, 0.3)"}, nil},
+			[]string{"The rows differ in lease (2s, 3s) and work (0.1, 0.2, 0.3)"}, nil},
 		{grid + "--vary margin=0s..4s/1s --ascii", []string{"margin (0s ... 4s, 5 values)"}, []string{"…"}},
 		{grid + "--vary margin=0s..4s/1s --ascii -f heat", []string{"margin (0s ... 4s, 5 values)"}, []string{"…"}},
 		{grid + "--vary wire=50us,60us --ascii", []string{"50us"}, []string{"µ", "…"}},
@@ -48,8 +48,9 @@ func TestAGridIsDrawn(t *testing.T) {
 		{grid + "--vary rmw=false,true", []string{"\nlease_ms    false     true\n"}, nil},
 		{grid + "--vary pause=uniform(1s,5s),exp(2s)", []string{"\npause:  1 uniform(1s,5s)  2 exp(2s)\n"}, nil},
 		{"grid --trials 3 --vary lease=2s,3s", []string{"\n2,000  check "}, []string{"key:", "heat map"}},
-		{grid + "--vary margin=0s..1s/250ms,3s -f heat", []string{"Varied: lease (2s, 3s), margin (0s … 3s, 6 values)",
-			"lease_ms         0       250       500       750      1000      3000\n"}, nil},
+		{grid + "--vary margin=0s..1s/250ms,3s -f heat",
+			[]string{"The rows differ in lease (2s, 3s) and margin (0s … 3s, 6 values)",
+				"lease_ms         0       250       500       750      1000      3000\n"}, nil},
 	} {
 		r := Fence(Words(c.args)...)
 		for _, want := range c.want {

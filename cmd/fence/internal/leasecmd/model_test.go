@@ -16,11 +16,12 @@ func TestPlainWords(t *testing.T) {
 	for args, want := range map[string]string{
 		"audit trace":                 "trace: line 2: ",
 		"run mutex/nope":              `mutex has no algorithm "nope"`,
-		"compare --pause gamma(1s,2)": `pause = "gamma(1s,2)": at character 1: unknown distribution "gamma"; must be one of `,
-		"compare --pause expo(1s)":    `pause = "expo(1s)": at character 1: unknown distribution "expo"; did you mean "exp"?`,
-		"compare --clock walll":       `clock = "walll": unknown clock "walll"; did you mean "wall"? must be one of wall,`,
-		"compare --sources al":        `sources = "al": unknown source "al"; did you mean "all"? must be a list of`,
-		"margin --margins 0s..1s/0s":  `margins = 0s..1s/0s: `,
+		"compare --pause gamma(1s,2)": `pause = "gamma(1s,2)": unknown distribution "gamma"; must be one of `,
+		"compare --pause expo(1s)":    `pause = "expo(1s)": unknown distribution "expo"; did you mean "exp"?`,
+		"compare --clock walll": `clock = "walll": unknown clock "walll"; did you mean "wall"? ` +
+			`Choose one of wall,`,
+		"compare --sources al":       `sources = "al": unknown source "al"; did you mean "all"? must be a list of`,
+		"margin --margins 0s..1s/0s": `margins = 0s..1s/0s: `,
 	} {
 		if r := Fence(strings.Fields(args)...); r.Code != cli.ExitBadInput ||
 			!strings.HasPrefix(r.Errors, "fence: "+want) {
@@ -31,10 +32,10 @@ func TestPlainWords(t *testing.T) {
 
 func TestWorkThatIsAShareOfTheLeaseIsSaid(t *testing.T) {
 	const share = "work takes "
-	Says(t, "compare --trials 2 --lease 10s", share+"1.3s to 9.5s at lease 10s")
-	Says(t, "margin --trials 2 --lease 10s --margins 0s", share+"1.3s to 9.5s at lease 10s")
+	Says(t, "compare --trials 2 --lease 10s", share+"1.3s to 9.5s with a 10s lease")
+	Says(t, "margin --trials 2 --lease 10s --margins 0s", share+"1.3s to 9.5s with a 10s lease")
 	Says(t, "grid --trials 2 --vary lease=2s,3s --postures check",
-		share+"260ms to 1.9s at lease 2s, 390ms to 2.85s at lease 3s")
+		share+"260ms to 1.9s with a 2s lease and 390ms to 2.85s with a 3s lease")
 	for _, args := range []string{"compare --trials 2", "compare --trials 2 --lease 10s --work 'uniform(0.4s,2.85s)'",
 		"grid --trials 2 --vary lease=2s,3s --work 'uniform(0.4s,1s)'", "grid --trials 2 --vary margin=0s,1s"} {
 		if r := Says(t, args); strings.Contains(r.Out, "work takes") {
@@ -259,7 +260,7 @@ func TestRecordingsThatAreVariedBringTheirRates(t *testing.T) {
 		}
 	}
 	Says(t, "grid --trials 2 --postures check --vary pause=file(rated.csv),file(often.csv)",
-		"; pause-rate 0.02 with file(rated.csv,pause_ms), 0.2 with file(often.csv,pause_ms); fence")
+		"The rows use pause-rate 0.02 with file(rated.csv,pause_ms), 0.2 with file(often.csv,pause_ms); fence")
 	Says(t, "grid --trials 2 --vary pause=file(bare.csv)",
 		"pause-p = 0.29 still applies: file(bare.csv,pause_ms) does not say")
 	for _, args := range []string{"--vary pause=file(rated.csv) --pause-p 0.5", "--vary pause=file(rated.csv) --vary pause-rate=0.1,1",
@@ -357,11 +358,12 @@ func TestAReplayUnderOtherParametersIsSaid(t *testing.T) {
 			t.Errorf("%s: the work that is replayed stays as it is: got\n%s", c[0], r.Out)
 		}
 	}
-	Says(t, "explain --schedule s.json", "under unprotected, seed 7: ")
-	Says(t, "explain --schedule s.json --lease 10s", "under unprotected, a schedule that differs from seed 7's: ",
+	Says(t, "explain --schedule s.json", "comes from seed 7, with the posture \"unprotected\"")
+	Says(t, "explain --schedule s.json --lease 10s",
+		"comes from a schedule that differs from seed 7's, with the posture \"unprotected\"",
 		"Nothing went wrong", "C2.0 is the attempt that came closest")
 	WriteFile(t, "hand.json", strings.Replace(Files(t)["s.json"], `"seed": 7`, `"seed": 0`, 1))
-	Says(t, "explain --schedule hand.json", "under unprotected, a schedule made by hand: ")
+	Says(t, "explain --schedule hand.json", "comes from a schedule made by hand, with the posture \"unprotected\"")
 }
 
 // A pause-p that is given and has no effect is said to have none, and one that has is not.

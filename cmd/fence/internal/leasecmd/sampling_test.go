@@ -217,7 +217,7 @@ func TestARareScheduleAndLogReplay(t *testing.T) {
 	rarely(t, "schedule -o "+schedule)
 	Mentions(t, string(frame.Must(os.ReadFile(schedule))), `"sampling": "rare"`)
 	Mentions(t, MustRun(t, "lanes", "--schedule", schedule), "of rare sampling generates it", "work destroyed 1")
-	Mentions(t, MustRun(t, "explain", "--schedule", schedule), "of rare sampling: token")
+	Mentions(t, MustRun(t, "explain", "--schedule", schedule), "of rare sampling, with the posture")
 	Mentions(t, Fence("compare", "--schedule", schedule, "--sampling", "rare").Errors, "a replayed schedule")
 	rarely(t, "lanes -o "+log)
 	Mentions(t, string(frame.Must(os.ReadFile(log))), `"sampling":"rare"`)

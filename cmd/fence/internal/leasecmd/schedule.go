@@ -12,10 +12,10 @@ import (
 	"fence/cmd/fence/internal/cmdline"
 	"fence/fencekit"
 	"fence/fencekit/lease"
+	"fence/internal/colname"
 	"fence/internal/display"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
-	"fence/internal/sliceutil"
 )
 
 // Schedule returns the command fence schedule.
@@ -25,7 +25,7 @@ func Schedule(a *cli.App) *cobra.Command {
 		Short: "Print a trial's random schedule of faults, to read, edit and replay",
 		Long: `Schedule shows the random choices of a trial: the clients' idle (think) times and work times,
 pauses, network delays, clock steps and failovers. The JSON output is a file that you can edit and replay with
---schedule. With --posture, the last line gives the outcome under that posture.
+--schedule. With --posture, a list at the end gives the outcome under that posture.
 
 ` + RareRunHelp,
 		Example: `  fence schedule --seed 7
@@ -68,10 +68,14 @@ pauses, network delays, clock steps and failovers. The JSON output is a file tha
 // scheduleOf draws the schedule of an experiment's first seed, or returns the one to replay.
 func scheduleOf(e *fencekit.Experiment) *lease.Schedule { return e.Runner().Schedule(e.Seed) }
 
-// outcome says in a line what a run comes to under its posture: the counters that are not 0.
+// outcome lists the counters of a trial that are not 0.
 func outcome(counts lease.Counts, posture lease.Posture) string {
-	parts := sliceutil.Map(nonzero(counts), func(row []string) string { return strings.Join(row, " ") })
-	return "under " + posture.Name + ": " + strings.Join(parts, ", ")
+	lines := []string{fmt.Sprintf("With the posture %q, the trial has these results (zeros are left out):",
+		posture.Name)}
+	for _, row := range nonzero(counts) {
+		lines = append(lines, fmt.Sprintf("%10s  %s", row[1], colname.InLease(row[0])))
+	}
+	return strings.Join(lines, "\n")
 }
 
 // nonzero returns the name and the value of each counter that is not 0.

@@ -31,8 +31,8 @@ func parseOffsets(entries []string) (map[string]time.Duration, error) {
 		host, text, _ := textutil.CutLast(entry, "=")
 		offset, err := duration.Parse(text)
 		if err != nil || host == "" || offset.Abs() > 366*24*time.Hour {
-			return nil, fmt.Errorf("offset = %q: must be HOST=DURATION of at most a year, such as pod-b=-2h or "+
-				"pod-b=350ms", entry)
+			return nil, fmt.Errorf("offset = %q: must be HOST=DURATION, such as pod-b=-2h or pod-b=350ms. "+
+				"The duration can be at most a year", entry)
 		}
 		if _, twice := offsets[host]; twice {
 			return nil, fmt.Errorf("offset = %q: this host already has an offset; give only one per host", entry)

@@ -54,7 +54,7 @@ func TestAuditNamesWhatItPassesOver(t *testing.T) {
 		text := strings.Join(strings.Fields(r.Out), " ")
 		for _, want := range []string{
 			"ignored: 4 events", "watchdog-starved (line 6)", "gRant (line 7; perhaps grant)",
-			"aplied (2 events", "line 9; perhaps applied)", "assumed: ", "(line 4)",
+			"aplied (2 events", "line 9; perhaps applied)", "Fence made this assumption for line 4: ",
 		} {
 			if r.Code != cli.ExitFound || !strings.Contains(text, want) {
 				t.Errorf("%v: got %d and\n%s\nwant %q", args, r.Code, r.Out, want)
@@ -198,7 +198,7 @@ func TestAuditRefusesUnknownFamilies(t *testing.T) {
 	quoted.add("weather.md", r.Errors, wholeOutput)
 	help := Fence("audit", "-h").Out
 	for _, family := range audit.Families() {
-		if !strings.Contains(help, "\n  "+family+" ") {
+		if !strings.Contains(help, "\n  "+family+"\n") {
 			t.Errorf("the help does not tell of the family %s", family)
 		}
 	}

@@ -19,8 +19,8 @@ func TestCausalitySaysMore(t *testing.T) {
 	WriteFile(t, "ask.log", "0 | A | send | id=a msg=q to=B\n1 | B | recv | id=b msg=q from=A\n2 | B | send | id=c msg=r to=A\n"+
 		"3 | A | recv | id=d msg=r from=B\n")
 	for args, want := range map[string]string{
-		"causality unknown.log": "assumed: 1 event of an unknown kind, " +
-			"each treated as a local step of its process: recvd (line 2; perhaps recv)",
+		"causality unknown.log": "the log has 1 event of an unknown kind: recvd (line 2; " +
+			"perhaps recv)",
 		"causality fell.log":                      "A's own clock stepped back by at least 6 ms between a and b",
 		"causality ask.log --from a --to d":       "another path leads through B, in 3 steps:",
 		"causality ask.log --why d":               "\"a\" happened before \"d\", in 3 steps:",

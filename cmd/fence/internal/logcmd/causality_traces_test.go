@@ -145,7 +145,8 @@ func TestTracesBadInput(t *testing.T) {
 		}
 	}
 	out := MustRun(t, Words("causality missing.json --allow-missing-parents")...)
-	if !strings.Contains(out, `note on "reserve stock" of checkout: its parent 5fb397be34d26b51 is not in the file`) {
+	if !strings.Contains(out,
+		`for the span "reserve stock" of checkout, note that its parent 5fb397be34d26b51 is not in the file`) {
 		t.Errorf("a missing parent that is allowed: got\n%s", out)
 	}
 }
@@ -207,7 +208,7 @@ func TestManySpansAreAnswered(t *testing.T) {
 		"|--why|op 9 starts":   "\"op 0 starts\" happened before \"op 9 starts\", in 9 steps:",
 		"|--concurrent":        "the first 10,000 are listed",
 		"|-f|shiviz":           `"unknown_service/op_8":1, "unknown_service/op_9":1}`,
-		"|-f|md":               "unknown_service/op 9 and 1,990 more, which -f csv lists",
+		"|-f|md":               "unknown_service/op 2 and 1,997 more",
 		"|--trace|1|-f|csv":    `"[1,1,1,1,1,1,1,1,1,1]"`,
 		"|--stamps|lamport":    "op 9 starts",
 		"|--from|#0|--to|#0":   "the same event",
@@ -280,7 +281,8 @@ func TestTimesOfOtherFiles(t *testing.T) {
 		{"clock back.log", cli.ExitBadInput, "the log has no timestamps"},
 		{"clock untimed.json", cli.ExitBadInput, "no message goes from one process to another"},
 		{"causality behind.json", cli.ExitFine,
-			"by 50ms, the smallest shift that makes every message arrive after it was sent. A shift above 52ms"},
+			"by 50ms. That is the smallest shift that makes every message arrive after it was sent. " +
+				"A shift above 52ms"},
 		{"causality app.json", cli.ExitBadInput, "time=ts"},
 	} {
 		r := Fence(Words(c.args)...)

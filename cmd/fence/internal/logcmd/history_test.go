@@ -38,7 +38,7 @@ func TestHistory(t *testing.T) {
 			"lock.json: line 1: invalid operation \"map[f:acquire type:invoke]\" in a Jepsen lock history"},
 		{"history slip.log", cli.ExitFine, "serialisable: Unknown"},
 		{"history slip.log", cli.ExitFine, "ignored: 1 event"},
-		{"history dirty.txt -f svg", cli.ExitFound, "yet not serialisable: "},
+		{"history dirty.txt -f svg", cli.ExitFound, "but the history is not serialisable: "},
 		{"history wide.txt", cli.ExitFine, "T1"},
 		{"history rows.txt", cli.ExitBadInput, "as in r1(x)"},
 		{"history open.txt", cli.ExitFine, "serialisable: Unknown"},

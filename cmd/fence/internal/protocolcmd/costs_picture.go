@@ -107,7 +107,7 @@ func (p costPicture) figure(rows frame.Frame) (*plots.Figure, error) {
 	}
 	notes = append(notes, p.unsafe())
 	if p.leftOut != nil {
-		notes = append(notes, "Broken on purpose, and not run: "+strings.Join(p.leftOut, ", "))
+		notes = append(notes, "Algorithms that are broken on purpose were not run: "+strings.Join(p.leftOut, ", "))
 	}
 	chart.Note = strings.Join(notes, "\n")
 	return views.ForPaper(chart.Figure(rows))
@@ -124,11 +124,11 @@ func (p costPicture) setting(varied []string) string {
 			with = append(with, knob+" = "+s.Knobs[knob])
 		}
 	}
-	said := "Means of " + textutil.Count(p.options.Runs, "run")
+	said := "Each value is the mean of " + textutil.Count(p.options.Runs, "run")
 	if with == nil {
 		return said
 	}
-	return said + " with " + textutil.Join(with, "and")
+	return said + ". Every run uses " + textutil.Join(with, "and")
 }
 
 // unsafe names the algorithms that do not promise what the family is for, which may be why they are cheap.
@@ -143,5 +143,5 @@ func (p costPicture) unsafe() string {
 	if names == nil {
 		return ""
 	}
-	return fmt.Sprintf("The rule %q can be violated by: %s", rule, strings.Join(names, ", "))
+	return fmt.Sprintf("The rule %q can be violated by %s", rule, textutil.Join(names, "and"))
 }

@@ -46,7 +46,7 @@ func TestFlagsReplaceTheQuestionOfAChartOfCosts(t *testing.T) {
 	const txn = "txn --algorithms optimistic"
 	for _, c := range []struct{ args, want, not string }{
 		{"mutex -n 2,3", "\n2(n−1)\n", "; formula"},
-		{"mutex -n 2,3", "bakery is not drawn: it has no messages per entry, only accesses per entry",
+		{"mutex -n 2,3", "“bakery” is not drawn, because its cost is measured in accesses per entry",
 			"bakery,"},
 		{"mutex -n 4 --algorithms maekawa --set load=0 --set load=1", "3(quorum−1) at load 0", "?"},
 		{"deadlock --algorithms ignore,banker", "(no value beyond ", "formula"},

@@ -206,12 +206,13 @@ func covered(x *runinput.Exploration) string {
 	case x.Stopped != "":
 		text += ". " + textutil.Capitalize(x.Stopped)
 	case n > 0 && n < 1<<53:
-		text += ". The search is complete, and as thorough as trying " +
-			frame.Counted(int64(n), "interleaving")
+		text += ". The search is complete, so its verdicts apply to every possible order of the moves (" +
+			frame.Counted(int64(n), "order") + ")"
 	case n == 0:
 		text += ". The search is complete"
 	default:
-		text += fmt.Sprintf(". The search is complete, so its verdicts apply to every interleaving (about %.3g)", n)
+		text += fmt.Sprintf(". The search is complete, so its verdicts apply to every possible order of the moves "+
+			"(about %.3g orders)", n)
 	}
 	return text + "."
 }

@@ -125,7 +125,7 @@ func TestExploresFlags(t *testing.T) {
 			"in the others, f did not happen",
 		"run checkout --explore --crashes 1": "a -> b    OK       it holds in 9 of 11 different executions; " +
 			"in the others, a or b did not happen",
-		"run three-processes --explore":          "as thorough as trying 140",
+		"run three-processes --explore":          "order of the moves (140",
 		"run checkout --explore --max-states 10": "the limit of 10 states was reached; it held at the end of",
 		"run lost-message --explore":             "never is-told  OK       it holds in every execution",
 		"run skewed-logs --explore": "Unknown  depends on clock times, " +

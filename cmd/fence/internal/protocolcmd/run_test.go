@@ -190,16 +190,17 @@ func TestScenarioCommandsBadInput(t *testing.T) {
 		{"run .", "is a directory"},
 		{"run empty.yaml", "empty.yaml: the file is empty; must have nodes and processes"},
 		{"run bad.yaml",
-			`fence: bad.yaml: line 4: locl: this is not a key of a step (did you mean "local"?); must be one of ` +
+			`fence: bad.yaml: line 4: locl: this is not a key of a step (did you mean "local"?). ` +
+				`The key must be one of ` +
 				`local, send`},
 		{"run bad.yaml",
 			`fence: bad.yaml: line 5: after: "soon" is not a duration; must be a number with its unit, such as ` +
 				`20ms or 1.5s`},
-		{"run lease.log", "lease.log: is a timeline; `fence audit FILE` reads it"},
+		{"run lease.log", "lease.log: this file is a timeline. Use `fence audit FILE` instead"},
 		{"run checkout --delay reserve", `delay = "reserve": must be MESSAGE=DELAY, such as m1=80ms`},
 		{"run checkout --delay m1=80ms",
 			`delay = "m1=80ms": the scenario has no message "m1"; must be one of reserve, confirmation`},
-		{"run checkout --delay reserve=-1s", `set reserve.delay = "-1s": delay: at character 1: -1s is below 0; must be`},
+		{"run checkout --delay reserve=-1s", `set reserve.delay = "-1s": delay: -1s is below 0; must be`},
 		{"run checkout --set Checkout.skew=1s", `unknown setting "Checkout.skew". You can set seed`},
 		{"run checkout --set offset", `set = "offset": must be NAME=VALUE, such as P2.offset=-3s`},
 		{"run checkout --seed x", `set seed = "x": seed: is "x"; must be a whole number`},

@@ -91,7 +91,7 @@ type adviser map[string]bool
 // follow returns the command that a refusal names, and fails unless that accepts the file.
 func (tried adviser) follow(t *testing.T, r Result, file string) string {
 	t.Helper()
-	m := regexp.MustCompile("`fence ([^`]*) FILE` reads it").FindStringSubmatch(r.Errors)
+	m := regexp.MustCompile("`fence ([^`]*) FILE` instead").FindStringSubmatch(r.Errors)
 	if m == nil {
 		return ""
 	}
@@ -201,7 +201,7 @@ func TestFilesThatWereTakenForOthers(t *testing.T) {
 			"work_destroyed=1"},
 		{mapped, "at,who,did,n,note\n" + strings.ReplaceAll(rows, "PUT", "\x1b[1mput\x1b[m"), cli.ExitFound,
 			"work_destroyed=1"},
-		{mapped, twoMessages, cli.ExitBadInput, "a timeline, which needs no --map"},
+		{mapped, twoMessages, cli.ExitBadInput, "a timeline, which Fence reads without --map"},
 		{"player", late, cli.ExitFine, "overwrote"},
 		{"player", late, cli.ExitFine, "shows only 500 of 702 events"},
 		{"audit", "# r1(x) w2(x)\n0 | A | note\n1 | B\n", cli.ExitBadInput, "line 3"},

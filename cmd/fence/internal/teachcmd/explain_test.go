@@ -85,9 +85,9 @@ func TestExplainRefuses(t *testing.T) {
 		"explain mutex/coordinator -o x.csv":           "x.csv",
 		"explain --question":                           "--question needs a lesson",
 		"explain a b":                                  "one algorithm or lesson file",
-		"explain exam.yaml":                            "`fence snapshot solve FILE` reads it",
-		"run mine.yaml":                                "is a lesson; `fence explain FILE` reads it",
-		"audit mine.yaml":                              "is a lesson; `fence explain FILE` reads it",
+		"explain exam.yaml":                            "`fence snapshot solve FILE` instead",
+		"run mine.yaml":                                "is a lesson. Use `fence explain FILE` instead",
+		"audit mine.yaml":                              "is a lesson. Use `fence explain FILE` instead",
 	} {
 		if r := Fence(Words(args)...); r.Code != 2 || r.Out != "" || !strings.Contains(r.Errors, want) {
 			t.Errorf("%s: got exit code %d and %s; want 2 and %s", args, r.Code, r.Errors, want)

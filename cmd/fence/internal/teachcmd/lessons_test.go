@@ -25,9 +25,11 @@ func TestLessonsShowTheirSentences(t *testing.T) {
 
 func TestCostsMarkRunsThatHang(t *testing.T) {
 	WantTexts(t, map[string][]string{
-		"costs deadlock --algorithms ignore,banker -n 2,8 --runs 6":           {"ignore 8 6 of 6 - ", "banker 8 0 of 6", "left waiting"},
-		"costs deadlock --algorithms ignore -n 2 --set contention=0.5 -f svg": {"ignore: 10 of 20 runs hang", "Rings mark"},
-		"costs termination -n 2,4 --runs 2 -f svg":                            {">tanenbaum is not drawn: 4 of 4 runs hang<"},
+		"costs deadlock --algorithms ignore,banker -n 2,8 --runs 6": {"ignore 8 6 of 6 - ", "banker 8 0 of 6", "left waiting"},
+		"costs deadlock --algorithms ignore -n 2 --set contention=0.5 -f svg": {"For “ignore”, 10 of 20 runs hang",
+			"Rings mark"},
+		"costs termination -n 2,4 --runs 2 -f svg": {">“tanenbaum” is not drawn, " +
+			"because 4 of 4 runs hang<"},
 	})
 	if r := Fence(Words("costs termination --algorithms tanenbaum -n 2 --measure control_messages -f svg")...); !strings.Contains(r.Errors, "runs hang") {
 		t.Errorf("nothing to draw, and no word why: %s", r.Errors)

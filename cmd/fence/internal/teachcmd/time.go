@@ -24,7 +24,7 @@ func Time(a *cli.App) *cobra.Command {
 			"Show each clock's offset from true time during a run, and its guaranteed error bound",
 			clocksync.Offsets, plots.Band{X: "time_s",
 				Y: "offset_ms", By: "clock", Joined: true, BandName: "guaranteed bound",
-				XLabel: "time (s)", YLabel: "ahead of true time (ms)"}),
+				XLabel: "time (s)", YLabel: "offset from true time (ms)"}),
 		bandCommand(a, "wedge", "Show how the error of a measured clock offset depends on the round-trip time",
 			clocksync.Samples, plots.Band{X: "delay_ms",
 				Y: "error_ms", BandName: "wedge ± d/2", XLabel: "round trip d (ms)", YLabel: "θ − true offset (ms)"}),
