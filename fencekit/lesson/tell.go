@@ -176,7 +176,7 @@ func (s *stage) cost(out *Solution, setting protocol.Setting) string {
 		return text
 	}
 	short := func(x float64) string { return strconv.FormatFloat(math.Round(100*x)/100, 'f', -1, 64) }
-	text += fmt.Sprintf(" In the whole run, the number of %s is %s", strings.ReplaceAll(s.teaching.Cost, "_", " "),
+	text += fmt.Sprintf(" In the whole run, the number of %s is %s", cmp.Or(measures[at].Label, s.teaching.Cost),
 		short(measures[at].Of(out.Log)))
 	if formula := s.algorithm.Formulas[s.teaching.Cost]; formula != nil && !math.IsNaN(formula(setting)) {
 		written := s.family.FormulaText(s.algorithm, s.teaching.Cost, setting)

@@ -28,8 +28,7 @@ const (
 // checkRows checks [CostOptions.Rows] before any run. It returns the step of time, or 0 for a row per takeover.
 func (f *Family) checkRows(rows []cost, o CostOptions) (step time.Duration, err error) {
 	if f.Leadership.Length == nil {
-		return 0, errors.New("must be \"runs\" or \"means\". Only the locks family also accepts \"takeovers\" or " +
-			"a time step")
+		return 0, errors.New(`must be "runs" or "means". A time step or "takeovers" works only in the family "locks"`)
 	}
 	if o.Rows != takeoverRows {
 		if step, err = duration.Parse(o.Rows); err != nil || step <= 0 {

@@ -89,7 +89,7 @@ func faults(text string, seed uint64) (_ []sim.Fault, spells []sim.Rule, _ error
 		words := duration.Fields(line)
 		if len(words) > 0 && !strings.HasPrefix(words[0], "#") &&
 			!slices.Contains([]string{"at", "start", "message", "timer"}, strings.Trim(words[0], `"`)) {
-			return nil, nil, fmt.Errorf("fault = %q: must give a time and then what fails, as in %q",
+			return nil, nil, fmt.Errorf("fault = %q: must say what fails and when, as in %q",
 				strings.TrimSpace(line), "at 50ms crash P2")
 		}
 		if len(words) < 3 || words[0] != "at" || slices.Contains(scripted, strings.Trim(words[2], `"`)) {

@@ -181,7 +181,7 @@ func (s *Survival) notes() []string {
 			all = append(all, s.lateRetry())
 		}
 		if !s.Survives && l.reserve() == 0 {
-			all = append(all, "These settings leave no headroom, so give advise the longest fault you expect.")
+			all = append(all, "These settings leave no headroom, so ask about the longest fault you expect.")
 		}
 	}
 	assumed := []string{l.client()}

@@ -81,7 +81,8 @@ type Skip struct {
 // ErrUnknown says that a text is none of the logs that the package reads.
 var ErrUnknown = errors.New("must be the log of a time daemon. For chrony, give its tracking, measurements or " +
 	`statistics log, its "System clock wrong" lines, or the output of chronyc tracking. ` +
-	"For ntpd, give loopstats or peerstats. A log with clock steps of ntpd, NTPsec or ntpdate also works")
+	"For ntpd, give loopstats or peerstats. " +
+	"You can also give a log in which ntpd, NTPsec or ntpdate reports clock steps")
 
 var errBackwards = errors.New("the time runs backwards, and no step explains it; the line before may be the wrong one")
 
