@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"fence/fencekit/steps"
+	"fence/internal/label"
 )
 
 // givenParts tells the instance: who takes part, the keys of the file, and the knobs that it or the algorithm's preset
@@ -39,7 +40,7 @@ func (s *stage) givenParts(solution *steps.Diagram) []string {
 		}
 	}
 	if s.in.Assumed != nil {
-		parts = append(parts, "assumed: "+strings.Join(s.in.Assumed, ", and "))
+		parts = append(parts, label.AssumedKey+": "+strings.Join(s.in.Assumed, ", and "))
 	}
 	return parts
 }

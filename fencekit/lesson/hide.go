@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/steps"
+	"fence/internal/label"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -24,7 +25,7 @@ func (s *stage) hide(out *Solution) {
 	}
 	if hidden != nil {
 		dropEmptySteps(out.Diagram)
-		out.Given = append(out.Given, "not shown: "+strings.Join(hidden, ", "))
+		out.Given = append(out.Given, label.HiddenKey+": "+strings.Join(hidden, ", "))
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/label"
 )
 
 var teaching = &protocol.Teaching{
@@ -79,8 +80,8 @@ func outcome(l *trace.Log, in *protocol.Instance) (facts []protocol.Fact) {
 				versions, status = append(versions, "v"+e.First("ver")), e.First("val")
 			}
 		}
-		facts = append(facts, protocol.Fact{Name: name + " applies", Value: strings.Join(versions, ", ")},
-			protocol.Fact{Name: name + " ends with", Value: status})
+		facts = append(facts, protocol.Fact{Name: name + label.AppliesSuffix, Value: strings.Join(versions, ", ")},
+			protocol.Fact{Name: name + label.FinalValueSuffix, Value: status})
 	}
 	return facts
 }

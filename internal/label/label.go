@@ -57,12 +57,24 @@ var facts = map[string]string{
 	"Writes taken":      "Processes whose writes were applied",
 }
 
+// These suffixes follow a process in the name of a fact. Users' lessons have such names as keys.
+const (
+	AppliesSuffix    = " applies"
+	FinalValueSuffix = " ends with"
+)
+
+// These keys mark the parts of a solution's Given that are not settings.
+const (
+	AssumedKey = "assumed"
+	HiddenKey  = "not shown"
+)
+
 // Fact returns the label of a fact in a lesson's outcome, given its capitalised name.
 func Fact(name string) string {
-	if process, ok := strings.CutSuffix(name, " applies"); ok {
+	if process, ok := strings.CutSuffix(name, AppliesSuffix); ok {
 		return "Versions that " + process + " applies"
 	}
-	if process, ok := strings.CutSuffix(name, " ends with"); ok {
+	if process, ok := strings.CutSuffix(name, FinalValueSuffix); ok {
 		return "Final value at the process " + process
 	}
 	return cmp.Or(facts[name], name)

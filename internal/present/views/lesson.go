@@ -49,9 +49,9 @@ func LessonGiven(s *lesson.Solution) []string {
 	var settings, notes []string
 	for _, part := range s.Given[1:] {
 		switch key, value, _ := strings.Cut(part, ": "); {
-		case key == "assumed":
+		case key == label.AssumedKey:
 			notes = append(notes, "We assume that "+value+".")
-		case key == "not shown":
+		case key == label.HiddenKey:
 			notes = append(notes, "For brevity, the lesson leaves out any action, message or result that mentions "+
 				value+".")
 		case key == "schedule":

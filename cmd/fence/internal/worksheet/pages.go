@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"fence/fencekit/steps"
+	"fence/internal/label"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
@@ -50,7 +51,8 @@ func (s *Sheet) Solution() Page {
 // given returns the instance as a sentence, or nothing if the steps show all of it. It omits what the simulator
 // assumes, such as the delay of a message, because no answer depends on that.
 func (s *Sheet) given() []string {
-	parts := sliceutil.Where(s.solution.Given, func(part string) bool { return !strings.HasPrefix(part, "assumed:") })
+	isStated := func(part string) bool { return !strings.HasPrefix(part, label.AssumedKey+":") }
+	parts := sliceutil.Where(s.solution.Given, isStated)
 	if parts == nil {
 		return nil
 	}
