@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/internal/evidence"
 	"fence/internal/lint/released"
 )
 
@@ -44,6 +45,22 @@ func TestReleasedRolesOpenWhole(t *testing.T) {
 			if !frame.Equal(got, want) || !slices.Equal(labelled(got), labelled(want)) {
 				t.Errorf("%s: got\n%v%v\nwant\n%v%v", file, got, got.Schema(), want, want.Schema())
 			}
+		}
+	}
+}
+
+// TestReleasedNotesOpenWhole reads files of 0.6.0, the first release with the key fence.notes.
+func TestReleasedNotesOpenWhole(t *testing.T) {
+	want := frame.Must(frame.ReadFile("../../fencekit/study/testdata/released/0.6.0/exact.csv"))
+	for _, file := range []string{"notes.parquet", "notes.arrow"} {
+		out := filepath.Join(t.TempDir(), "out.csv")
+		fine(t, "testdata/released/"+file, out)
+		got := frame.Must(frame.ReadFile(out))
+		if !frame.Equal(got, want) || !slices.Equal(got.Notes(), want.Notes()) {
+			t.Errorf("%s: got\n%v%v\nwant\n%v%v", file, got, got.Notes(), want, want.Notes())
+		}
+		if !evidence.IsExact(frame.Must(got.Column("work_destroyed")), 1) {
+			t.Errorf("%s: the zero of fencing is no longer exact", file)
 		}
 	}
 }

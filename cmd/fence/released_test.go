@@ -214,6 +214,8 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 		{"lanes --schedule 0.4.0/finish.json -f log", "0.4.0/finish.log"},
 		{"lanes --schedule 0.4.0/rare.json -f log", "0.4.0/rare.log"},
 		{"run 0.5.0/system.log -f log", "0.5.0/system.log"},
+		{"run 0.6.0/leader.log -f log", "0.6.0/leader.log"},
+		{"snapshot solve 0.6.0/exercise.yaml -f csv", "0.6.0/exercise.csv"},
 	} {
 		got, want := MustRun(t, append(Words(c.args), "--quiet")...), ReadFile(t, c.want)
 		if strings.HasSuffix(c.want, "log") || strings.HasSuffix(c.want, "ndjson") { // whose first line has the command
@@ -235,7 +237,8 @@ func TestReleasedLogsOpenWhole(t *testing.T) {
 	t.Chdir("testdata/released")
 	names := []string{"lease.log", "lease.ndjson", "messages.log", "history.log", "application.log",
 		"application.ndjson", "election.log", "election.ndjson",
-		"0.4.0/finish.log", "0.4.0/rare.log", "0.4.0/leader.log", "0.4.0/unread.log", "0.5.0/system.log"}
+		"0.4.0/finish.log", "0.4.0/rare.log", "0.4.0/leader.log", "0.4.0/unread.log", "0.5.0/system.log",
+		"0.6.0/leader.log"}
 	for _, file := range frame.Must(os.ReadDir("families")) {
 		names = append(names, "families/"+file.Name())
 	}
@@ -273,8 +276,8 @@ func TestReleasedLessonsAndPatternsOpenWhole(t *testing.T) {
 	}{
 		{"explain lesson.yaml", 0, []string{"between the two phases", "Boss  crashes", "In doubt: A, B"}},
 		{"explain lesson.yaml --question", 0, []string{"Who is in doubt?"}},
-		{audit, cli.ExitFound, []string{"both held jobs for 5 s", "lock service unreachable", "10:02:00",
-			"our scheduler never logs its renewals"}},
+		{audit, cli.ExitFound, []string{"both held jobs for 5 s", "lock service unreachable", "10:02:00"}},
+		{audit + " --all", cli.ExitFound, []string{"our scheduler never logs its renewals"}},
 		{"audit scheduler-a.log --patterns patterns/starter.yaml", 0, []string{"scheduler-a"}},
 		{"audit election.log", cli.ExitFound, []string{"both held kube-system/kube-scheduler for 17.5 s",
 			"holder silent"}},

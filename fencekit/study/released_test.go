@@ -6,9 +6,11 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/internal/evidence"
 )
 
 // The files in testdata/released were written by Fence 0.3.0, and are never written anew. Each .meta.json file records
@@ -20,6 +22,10 @@ import (
 //
 // The folder 0.5.0 adds labels, and the keys summary and horizon_note. labels.csv is a sweep after
 // Where("margin", "1s"), Relabel("posture", "check", "Expiry check") and Select.
+//
+// The folder 0.6.0 adds the notes of cells. exact has zeros by construction, and is laid out with Across. functions has
+// a user's posture. least is the result of Concat and Least. run and observed have the roles of those names, and
+// renamed has a column whose role names its limits.
 const releasedFolder = "testdata/released"
 
 // TestReleasedTablesOpenWhole reads each table and saves it again. The values must be the same, and the new .meta.json
@@ -61,6 +67,38 @@ func TestReleasedTablesKeepTheirRemarks(t *testing.T) {
 		wantAll(t, "labels", table.String(), "Expiry check", "20 trials", "grows with the lease", "about 8 %")
 	}
 	wantAll(t, "family.gob", releasedGob(t, "0.5.0/family").String(), "leases lost per hour", "failsafe_mode")
+}
+
+// Notes are stored with a digest of the cells. If the digest were computed differently, every file would seem edited.
+func TestReleasedNotesOpenWhole(t *testing.T) {
+	isChanged := func(n frame.Note) bool { return n.Kind == "changed" }
+	for name, isWhole := range map[string]func(Table) bool{
+		"exact": func(x Table) bool {
+			return !evidence.IsExact(x.column("work_destroyed"), 0) && evidence.IsExact(x.column("work_destroyed"), 1)
+		},
+		"functions": func(x Table) bool { return x.origin().text("functions") == `study.Posture("always", ...)` },
+		"least":     func(x Table) bool { return slices.Equal(textsOf(x, "design"), []string{"short", "long"}) },
+		"run":       func(x Table) bool { return x.column("seed").Role().Kind == frame.RoleRun },
+		"observed":  func(x Table) bool { return x.column("cost").Role().Kind == frame.RoleObserved },
+		"renamed": func(x Table) bool {
+			role := x.column("aborts").Role()
+			return role.Low == "abort_pct_low" && role.High == "abort_pct_high"
+		},
+	} {
+		path := "0.6.0/" + name
+		for _, table := range []Table{Read(filepath.Join(releasedFolder, path+".csv")), releasedGob(t, path)} {
+			checkSavedAs(t, table, path+".csv")
+			if slices.ContainsFunc(table.f.Notes(), isChanged) {
+				t.Errorf("%s is read as changed", path)
+			}
+			if !isWhole(table) {
+				t.Errorf("%s has lost what it is named for:\n%v%+v", path, table, table.f.Schema())
+			}
+		}
+	}
+	if got := releasedGob(t, "0.6.0/exact").look.Across; got != "posture" {
+		t.Errorf("exact.gob is laid out across %q, want posture", got)
+	}
 }
 
 // A kind that has been renamed would still be read and saved, but would lose its meaning.
