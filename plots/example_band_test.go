@@ -53,12 +53,12 @@ func TestBandWithGapsAndBadInput(t *testing.T) {
 	for want, o := range map[string]plots.Band{
 		"1 of 2 values lies outside the wedge": {X: "x", Y: "y", Low: "low", High: "high", BandName: "wedge",
 			Joined: true},
-		"x. Values: y from −2":         {X: "x", Y: "y"},
-		"one, and the x axis shows x.": {X: "x", Y: "none", Low: "low", High: "high"},
-		"nothing to draw":              {X: "x", Y: "none"},
-		"High is not set":              {X: "x", Y: "y", Low: "low"},
-		"must not exceed":              {X: "x", Y: "y", Low: "high", High: "low"},
-		"row 1: is +Inf":               {X: "x", Y: "inf"},
+		"“x”. For “y”, the value lies between −2 and 9": {X: "x", Y: "y"},
+		"“none”. The x axis shows “x”.":                 {X: "x", Y: "none", Low: "low", High: "high"},
+		"nothing to draw":                               {X: "x", Y: "none"},
+		"High is not set":                               {X: "x", Y: "y", Low: "low"},
+		"must not exceed":                               {X: "x", Y: "y", Low: "high", High: "low"},
+		"row 1: is +Inf":                                {X: "x", Y: "inf"},
 	} {
 		figure, err := o.Figure(f)
 		got := fmt.Sprint(err)

@@ -29,15 +29,17 @@ func TestEveryFormOfAnAuditHasTheSameNotes(t *testing.T) {
 	s := story(t)
 	r := report.Audit("x.log", s)
 	golden.Check(t, "testdata/audit.txt", r.String())
+	quoted := map[string]string{"txt": `"pause"`, "md": `"pause"`, "html": "&#34;pause&#34;",
+		"tex": `\textquotedbl{}pause\textquotedbl{}`}
 	for _, r.All = range []bool{false, true} {
-		for _, format := range []string{"txt", "md", "html", "tex"} {
+		for format, pause := range quoted {
 			var b strings.Builder
 			if err := r.Write(&b, format); err != nil {
 				t.Fatal(err)
 			}
 			text := strings.Join(strings.Fields(b.String()+string(frame.Must(r.Bytes(format)))), " ")
 			for _, want := range []string{"read kindly", "unknown kinds: hiccup", s.Report.Remarks[0].Sentence,
-				"Fence did not check 1 \"pause\" event",
+				"Fence did not check 1 " + pause + " event",
 				"findings: ", "no work destroyed", "What would have prevented it", "x.log: 6 events"} {
 				if strings.Count(text, want) < 2 {
 					t.Errorf("%s, all %v: lacks %q", format, r.All, want)

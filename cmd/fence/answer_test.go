@@ -66,11 +66,12 @@ func TestCommandsBeginWithTheirAnswer(t *testing.T) {
 		"compare --rmw --postures all": "Only validation stops all the damage in these 150 trials.",
 		"compare --failover lossy": "Every posture overwrites newer " +
 			"work: check 22, fencing 68, unprotected 609.",
-		"compare --postures check":             "Newer work is destroyed 11 times with a check.",
-		"compare --horizon 1ms --end cut":      "No client attempts a write",
-		"sources --wide":                       "Only pauses destroy newer work on their own.",
-		"sources --trials 1":                   "One trial is too few to tell which faults cause the damage.",
-		"sources --rmw":                        "Only pauses and network delay lose updates on their own.",
+		"compare --postures check":        "Newer work is destroyed 11 times with a check.",
+		"compare --horizon 1ms --end cut": "No client attempts a write",
+		"sources --wide":                  "When each fault is tested alone, only pauses destroy newer work.",
+		"sources --trials 1":              "One trial is too few to tell which faults cause the damage.",
+		"sources --rmw": "When each fault is tested alone, " +
+			"only pauses and network delay lose updates.",
 		"margin --trials 80":                   "80 trials are too few to show whether a margin reduces the damage.",
 		"margin --trials 100 --margins 1s":     "A margin of 1 s aborts 49 % of the writes.",
 		"margin --trials 1000 --margins 1s,0s": "No margin up to 1 s stops all the damage.",
@@ -140,9 +141,11 @@ func TestQuietIsQuiet(t *testing.T) {
 	out := " -o " + filepath.Join(t.TempDir(), "x")
 	for _, args := range []string{
 		RowsAudit + " -f json", RowsAudit + out + ".html", RowsAudit + out + ".svg", "run mutex/block-nothing -f csv",
-		"run three-processes --explore -f log", "claims --only pause.destroyed -f csv", "compare --trials 2 --margin 9s",
+		"run three-processes --explore -f log", "claims --only pause.destroyed -f csv",
+		"compare --trials 2 --margin 9s",
 		"advise --pauses data/drawn-pauses.csv -f csv", "history txn/snapshot-isolation --seed 2 -f csv",
-		"lanes --pick destroyed", "graph deadlock/ignore -n 5 -f csv", "run checkout --explore --max-states 3 --strict -f csv",
+		"lanes --pick destroyed", "graph deadlock/ignore -n 5 -f csv",
+		"run checkout --explore --max-states 3 --strict -f csv",
 	} {
 		loud, quiet := Fence(Words(args)...), Fence(Words(args+" --quiet")...)
 		if loud.Code == cli.ExitBadInput || quiet.Code != loud.Code || quiet.Errors != "" {

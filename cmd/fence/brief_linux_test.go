@@ -96,7 +96,7 @@ func TestResultsOpenWithTheirAnswerOnOneScreen(t *testing.T) {
 		"time resync --skew 10ms --drift 50":           "Resynchronise the clocks at least every 100 s.",
 		"time evidence":                                "Clocks show when",
 		"time scales":                                  "UTC counts",
-		"gps --each":                                   "467 of 500 fixes",
+		"gps --each":                                   "467 of 500 position fixes",
 		"atomicity crashes":                            "Recovery is atomic",
 		"atomicity crashes --method write-behind-log":  "Recovery is not atomic",
 		"atomicity nested":                             "The program ends with x=3 y=0.",
@@ -137,7 +137,7 @@ func TestAdviceFitsAScreenAndKeepsItsLimits(t *testing.T) {
 func TestPicturesOfAlgorithmsHaveStampsOnRequest(t *testing.T) {
 	for args, want := range map[string]bool{"election/bully": false, "election/bully --stamps vector": true,
 		"three-processes": true} {
-		if got := strings.Contains(MustRun(t, Words("run -f svg "+args)...), "a vector clock"); got != want {
+		if got := strings.Contains(MustRun(t, Words("run -f svg "+args)...), "A vector clock"); got != want {
 			t.Errorf("%s: has vectors is %v, want %v", args, got, want)
 		}
 	}

@@ -42,7 +42,7 @@ func TestBrowserHidesTheStepsToCome(t *testing.T) {
 			}
 		}
 	}
-	answers := []string{"The lower timestamp enters first", "Order of entry"}
+	answers := []string{"The process with the lower timestamp enters first", "Order of entry"}
 	check("at the start", []string{"1. P1: asks"}, append([]string{"2. P3"}, answers...))
 	press(kb.ArrowLeft, 1)
 	check("before the start", []string{"1. P1: asks"}, answers)

@@ -38,7 +38,7 @@ func TestAnInterruptedRunSaysWhatItHadFinished(t *testing.T) {
 	} {
 		r := Interrupt(t, strings.Fields(args)...)
 		if want := rows[args]; want != "" && !(strings.HasSuffix(r.Errors, "; not started: "+want+"\n") &&
-			strings.Contains(strings.ReplaceAll(r.Out, "\n", " "), ": "+want+"; ")) {
+			strings.Contains(strings.ReplaceAll(r.Out, "\n", " "), "not started: "+want+". ")) {
 			t.Errorf("%s: got %q and\n%s\nwant both to name what was not begun: %s", args, r.Errors, r.Out, want)
 		}
 		m := covers.FindStringSubmatch(r.Errors)

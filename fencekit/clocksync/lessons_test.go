@@ -25,7 +25,7 @@ func TestLessonsHaveTheQuotedNumbers(t *testing.T) {
 	add(Seismic(t.Context(), 10, 1))
 	got := strings.NewReplacer(".0,", ",", ".0\n", "\n").Replace(all.String())
 	for _, want := range []string{
-		"21:44:00,21:43:00,false", "a second in 11.6 days", "\n1 × δ/(2ρ),500,1,true", "1.1 × δ/(2ρ),550,1.1,false",
+		"21:44:00,21:43:00,false", "one second in 11.6 days", "\n1 × δ/(2ρ),500,1,true", "1.1 × δ/(2ρ),550,1.1,false",
 		"set back by 3 s,500,-2500,500", `repeated",500,-500,500`, "2016 had 61 s", "27 from 1972 to 2016; TAI is 37 s",
 		"reset at each hop,1660,660", `less transit",1000,0`, "from 1.0 to 7.0 ms (mean 4.0 ms)",
 		"sent 10:00:05, got 10:00:02",

@@ -82,7 +82,7 @@ func ExampleBest() {
 	fmt.Println(why)
 	// Output:
 	// C3 makes an unlocked write, and the store applies it
-	// C3 is granted the lock with token 7 at 30.034 s; its check at 31.651 s passes with 1.383 s left, it pauses for 2.756 s, and its write lands 1.404 s after its lease was over. The period shown has no other such pause.
+	// C3 is granted the lock with token 7 at 30.034 s. Its check at 31.651 s passes with 1.383 s of the lease left. It then pauses for 2.756 s, so its write arrives 1.404 s after the lease has ended. The period shown has no other such pause.
 }
 
 func TestBestDescribesThePostureThatItDraws(t *testing.T) {

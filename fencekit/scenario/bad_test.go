@@ -88,8 +88,8 @@ func TestReadSaysWhatIsWrong(t *testing.T) {
 			"line 2: name: this required key is missing. Its value must be the name of the node"},
 		{"a start in the past", "nodes: [{name: P1, start: -1s}]\nprocesses: {P1: [{local: A}]}\n", "line 1: start: -1s is negative; must be 0 or more"},
 		{"a key of a node", "nodes: [{name: P1, clok: {}}]\nprocesses: {P1: [{local: A}]}\n",
-			`line 1: clok: this is not a key of a node (did you mean "clock"?); ` +
-				`must be one of name, clock, start, lamport, vector`},
+			`line 1: clok: this is not a key of a node (did you mean "clock"?). ` +
+				`The key must be one of name, clock, start, lamport, vector`},
 		{"a drift", "nodes: [{name: P1, clock: {drift: fast}}]\nprocesses: {P1: [{local: A}]}\n", `line 1: drift: is "fast"; must be parts per million within [-1000000, 1000000], such as 200ppm`},
 		{"clock steps", "nodes: [{name: P1, clock: {steps: [{at: 2s, by: 1s}, {at: 1s, by: 1s}, {at: " +
 			"3s}]}}]\nprocesses: {P1: [{local: A}]}\n",

@@ -172,7 +172,7 @@ func (r *Run) reason(x *step) string {
 	}
 	for _, i := range x.syncs {
 		if !p.done(i) {
-			return s.steps[i].id
+			return fmt.Sprintf("step %q", s.steps[i].id)
 		}
 	}
 	if !x.verb.takes() || p.holds(x.sender) {

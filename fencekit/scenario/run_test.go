@@ -303,7 +303,7 @@ func TestVerdictNamesWhatWaits(t *testing.T) {
 			"which B has not sent; the run stalled at 5ms, with 1 message held back"},
 		{"a thread", "nodes: [A, B]\nprocesses:\n  A: {threads: {T: [{recv: a, message: x}], U: [{local: u, sync: a}]}}\n  B: [{local: b}, {send: x, to: A}]\n" +
 			"network: [{rule: drop}]\n", "Unknown: 2 of 4 steps did not happen. A/T waits at step \"a\" for message " +
-			"\"x\", which was lost (drop). A/U waits at step \"u\" for message \"a\""},
+			"\"x\", which was lost (drop). A/U waits at step \"u\" for step \"a\""},
 	} {
 		v := run(t, c.text).Verdict
 		if got := v.Outcome.String() + ": " + v.Sentence; got != c.want {
@@ -624,7 +624,7 @@ func TestSetRefuses(t *testing.T) {
 				"For a message (goodbye), set MESSAGE.delay. For a process (Ann, Bob, Chat), set NODE.offset, " +
 				"NODE.drift or NODE.start. " +
 				"For an event (goodbye, decided, ringing, picked-up, left, shown), set EVENT.after or EVENT.at"},
-		{"phone.delay", "1s", `scenario: set: unknown setting "phone.delay"; must be `},
+		{"phone.delay", "1s", `scenario: set: unknown setting "phone.delay". You can set `},
 		{"goodbye.delay", "soon", `scenario: set goodbye.delay = "soon": delay: "soon": at 1: unknown distribution`},
 		{"Ann.offset", "1", `scenario: set Ann.offset = "1": offset: "1" is not a duration`},
 		{"seed", "-1", `scenario: set seed = "-1": seed: is "-1"; must be`},

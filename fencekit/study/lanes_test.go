@@ -47,8 +47,8 @@ func TestLanesOfAPlainSweepAreThoseOfTheExperiment(t *testing.T) {
 func TestLanesNameThePostureAndTheFaults(t *testing.T) {
 	table := With(mine, noFaults, destroyed).Sweep("trials=1", "postures=check,mine+fencing")
 	for posture, want := range map[string]string{
-		"check":        "seed 3, check; ",
-		"mine+fencing": "seed 3, mine+fencing; ",
+		"check":        "seed 3, under the posture “check”. ",
+		"mine+fencing": "seed 3, under the posture “mine+fencing”. ",
 	} {
 		change := "Changed model: own faults none;"
 		if posture != "check" {

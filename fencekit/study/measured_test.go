@@ -34,7 +34,7 @@ func TestALineBreaksWhereLeastFoundNothing(t *testing.T) {
 			wantShown(t, f, "not reached", ". undecided ")
 		}
 	}
-	wantShown(t, least.Bars("n", "m"), "undecided", "not reached for")
+	wantShown(t, least.Bars("n", "m"), "undecided", "For “N 2”, the value is not reached")
 	wantShown(t, least.Plot("m", "risk"), "2 rows not shown: not reached, undecided", "not reached at n 2")
 	d := drawn(least.Plot("n", "m"))
 	if p := d.panels[0]; !d.hasLine(p.at(4, 1), p.at(5, 1)) {

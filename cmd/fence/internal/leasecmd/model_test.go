@@ -141,8 +141,8 @@ func TestWhichColumnOfARecordingIsSaid(t *testing.T) {
 	const two = "fence: two.csv has several columns that may hold durations: pause_ms is used, not gc_ms; " +
 		"to use the other, write file(two.csv,gc_ms)"
 	for args, want := range map[string]string{
-		"compare --pause file(stamps.csv)": "pause file(stamps.csv,pause_ms); " +
-			"The rate of pauses is the default one; ",
+		"compare --pause file(stamps.csv)": "pause file(stamps.csv,pause_ms). " +
+			"The rate of pauses is the default one. ",
 		"compare --pause file(two.csv)":                                  two,
 		"compare --params p.yaml":                                        two,
 		"grid --postures check --vary pause=file(two.csv),1s":            two,

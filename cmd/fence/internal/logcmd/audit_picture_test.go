@@ -31,7 +31,7 @@ func TestAuditDrawsACase(t *testing.T) {
 		want, not string
 	}{
 		{"audit x.log -f svg", 1, "destroyed|>12:00:10<|1 write under a valid lease and 1 without one", "svc L"},
-		{"audit x.log -f svg --case 3", 1, "idle2|case 3 of 61", "idle1"},
+		{"audit x.log -f svg --case 3", 1, "idle2|Case 3 of 61", "idle1"},
 		{"audit x.log -f html --case 30", 1, `open=""><summary>Case 30 of|&lt;i&gt;|fence on writes|12 more rows|50 more cases`, "<i>"},
 		{"audit x.log -f svg --case 62", 2, "has 61 cases", "<svg"},
 		{"audit x.log --case 1", 2, "add -o incident.svg", "Case"},

@@ -61,7 +61,7 @@ func TestAuditNamesWhatItPassesOver(t *testing.T) {
 			}
 		}
 	}
-	quoted.add("p.md", Fence("audit", "p.md", "--all").Out, `(?s)ignored:.*\(line\s+4\)`,
+	quoted.add("p.md", Fence("audit", "p.md", "--all").Out, `(?s)ignored:.*for\s+line\s+4:[^.]+\.`,
 		`120 ms  both_held: [^(]+\(lines\s+5,\s+8\)`)
 	if out := Fence("audit", "p.md", "-f", "md").Out; !strings.Contains(out, "| 120 ms | both_held |") ||
 		!strings.Contains(out, "| lines 5, 8 |") {

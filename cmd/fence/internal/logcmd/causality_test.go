@@ -156,7 +156,7 @@ func TestTracesInWords(t *testing.T) {
 		t.Errorf("got\n%s\nwant %q once", whole, want)
 	}
 	path := MustRun(t, append(Words(file), "--why", "reserve stock ends")...)
-	if !strings.Contains(path, "send reply to POST /reserve (line") {
+	if !strings.Contains(path, `sends "reply to POST /reserve" (m2, line 169)`) {
 		t.Errorf("got\n%s", path)
 	}
 }

@@ -38,7 +38,7 @@ func TestTracesAnswer(t *testing.T) {
 		"--from|#9|--to|POST /orders ends": "\"update stock ends\" " +
 			"happened before \"POST /orders ends\", in",
 		"--edges":        "POST /orders starts    checkout/POST /orders    reserve stock starts",
-		"--trust-status": `"charge card" of checkout ends 300µs before`,
+		"--trust-status": `"charge card" of checkout appears to end 300µs before`,
 		"--trace|9e2fb1ae31686d3dcd798129dd9230be": "checkout.otlp.json: 33 events, 30 of them in 10",
 		"--trust-status|-f|csv":                    "checkout,POST /orders,begin,0a781715b0031a0f.start,",
 		"--concurrent|-f|csv":                      "charge card starts,checkout/charge card,",

@@ -239,7 +239,7 @@ func TestAMistakeDoesNotChangeWhatAFileIs(t *testing.T) {
 		{"audit x", "ts;who;what\n1;a;w(x)\n", "--map"},
 		{"audit x", "<!DOCTYPE html>\n<p>a, b\n", "looks like a web page"},
 		{"audit x", Fence(Words("audit mutex/coordinator -f json")...).Out, "an audit result"},
-		{"audit x", MustRun(t, Words("run checkout -f log")...), "the log of a scenario; `fence causality"},
+		{"audit x", MustRun(t, Words("run checkout -f log")...), "the log of a scenario. Use `fence causality"},
 		{"history x", MustRun(t, Words("lanes -f log")...), "`fence audit"},
 	} {
 		WriteFile(t, "x", c.text)

@@ -14,7 +14,7 @@ func TestALessonIsPrintedEditedAndSolved(t *testing.T) {
 	WriteFile(t, "mine.yaml", file)
 	if own, shipped := Fence("explain", "mine.yaml"), Fence("explain", "mutex/ricart-agrawala"); own.Code != 0 ||
 		own.Out != shipped.Out ||
-		!strings.Contains(own.Out, "8 < 12: defers P3") || !strings.Contains(own.Out, "2(n−1) = 4") {
+		!strings.Contains(own.Out, "8 < 12: defers P3") || !strings.Contains(own.Out, "2(n−1), which here comes to 4") {
 		t.Errorf("got exit code %d and\n%s%s", own.Code, own.Out, own.Errors)
 	}
 	WriteFile(t, "mine.yaml", strings.Replace(file, "asks at 8", "asks at 80", 1))

@@ -38,8 +38,8 @@ func TestCostsMarkRunsThatHang(t *testing.T) {
 
 func TestNumbersSayWhatTheyCount(t *testing.T) {
 	WantTexts(t, map[string][]string{
-		"costs snapshot --algorithms blocking,states-only -n 4 --runs 5": {"Snapshot duration (ms)",
-			"Total halt per snapshot (ms)",
+		"costs snapshot --algorithms blocking,states-only -n 4 --runs 5": {`"snapshot duration (ms)" shows`,
+			`"total halt per snapshot (ms)" shows`,
 			"states-only 4 5 of 5 6 - 32 0 19.4"},
 		"run election/bully": {"The run finished after "},
 	})
