@@ -85,12 +85,8 @@ func (t table) sourcesAnswer(none int, alone []int) (answer, detail string) {
 		return t.tooFew("tell which faults cause the damage"), sentence("%s%s %s with %s alone.", under,
 			t.damage.happens(), views.Often(t.count(harmful[0])), worst)
 	}
-	own := "its"
-	if plural {
-		own = "their"
-	}
-	return sentence("%sonly %s %s %s on %s own.", under, faults, conjugate(t.damage.verb, plural), t.damage.object,
-		own), detail
+	return sentence("%swhen each fault is tested alone, only %s %s %s.", under, faults,
+		conjugate(t.damage.verb, plural), t.damage.object), detail
 }
 
 // faults names the fault sources of some rows, and reports whether the phrase is plural.
