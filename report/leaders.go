@@ -334,8 +334,9 @@ func (t election) limits() document.Lines {
 		assumed = append(assumed, oneCluster)
 	}
 	if len(t.Hosts) > 1 && t.audited.log.Header.Doubt.Skew == 0 {
-		assumed = append(assumed, "Fence assumed that the clocks of the hosts agree. If they do not, "+
-			"correct a clock with --offset, or set a tolerance with --skew.")
+		assumed = append(assumed,
+			"Fence assumed that the clocks of the hosts agree. Use --offset to correct one, "+
+				"or --skew to set a tolerance.")
 	}
 	return append(assumed, sliceutil.Map(t.Notes, func(note string) string { return "note: " + note })...)
 }

@@ -276,8 +276,8 @@ func TestReleasedLessonsAndPatternsOpenWhole(t *testing.T) {
 	}{
 		{"explain lesson.yaml", 0, []string{"between the two phases", "Boss  crashes", "In doubt: A, B"}},
 		{"explain lesson.yaml --question", 0, []string{"Who is in doubt?"}},
-		{audit, cli.ExitFound, []string{"both held jobs for 5 s", "lock service unreachable", "10:02:00"}},
-		{audit + " --all", cli.ExitFound, []string{"our scheduler never logs its renewals"}},
+		{audit, cli.ExitFound, []string{"both held jobs for 5 s", "lock service unreachable", "10:02:00",
+			"our scheduler never logs its renewals"}},
 		{"audit scheduler-a.log --patterns patterns/starter.yaml", 0, []string{"scheduler-a"}},
 		{"audit election.log", cli.ExitFound, []string{"both held kube-system/kube-scheduler for 17.5 s",
 			"holder silent"}},
