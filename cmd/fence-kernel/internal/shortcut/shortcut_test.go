@@ -41,7 +41,7 @@ func newWorkspace(t *testing.T) workspace {
 	}
 	w := workspace{t, Builder{Output: filepath.Join(top, "cell", "cell"), Folder: filepath.Join(top, "private"),
 		Recorder: self, Stopped: func() bool { return false },
-		Go: func(args ...string) *exec.Cmd { return exec.Command("go", args...) }}}
+		Command: func(args ...string) *exec.Cmd { return exec.Command("go", args...) }}}
 	t.Chdir(top)
 	w.write("cell/go.work", "go 1.26\nuse .\nuse ../lib\n")
 	w.write("cell/go.mod", "module cell\ngo 1.26\nrequire other v0.0.0\nreplace other => ../other\n")
@@ -106,7 +106,8 @@ func (w workspace) check(source string) Way {
 	got := outputOf(w.Output, err)
 	plain := w.Output + "-plain"
 	w.write("main.go", source+"\n// plain")
-	if want := outputOf(plain, w.Go(slices.Concat([]string{"build", "-o", plain}, w.Flags)...).Run()); got != want {
+	build := w.Command(slices.Concat([]string{"build", "-o", plain}, w.Flags)...)
+	if want := outputOf(plain, build.Run()); got != want {
 		w.Fatalf("%s, built in way %q, gives %q, want %q", source, way, got, want)
 	}
 	return way
@@ -132,8 +133,8 @@ func TestTheShortcutIsTaken(t *testing.T) {
 	w := newWorkspace(t)
 	w.warm(program("other.Loop()"))
 	w.warm(program("lib.Text()"))
-	calls, goCommand := 0, w.Go
-	w.Go = func(args ...string) *exec.Cmd {
+	calls, goCommand := 0, w.Command
+	w.Command = func(args ...string) *exec.Cmd {
 		calls++
 		return goCommand(args...)
 	}
@@ -180,7 +181,7 @@ func TestAnotherToolOrAnEmptiedCacheLeadsToGoBuild(t *testing.T) {
 	if err := os.WriteFile("../go", []byte(script), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	w.Go = func(args ...string) *exec.Cmd { return exec.Command("../go", args...) }
+	w.Command = func(args ...string) *exec.Cmd { return exec.Command("../go", args...) }
 	w.warm(program("1"))
 	w.write("../go", script+"# another version\n")
 	w.expect(GoBuild, program("1"))
@@ -267,7 +268,7 @@ func TestTheInputsIncludeThoseOfGoList(t *testing.T) {
 {{range .GoFiles}}{{$.Dir}}/{{.}}
 {{end}}{{range .EmbedFiles}}{{$.Dir}}/{{.}}
 {{end}}{{end}}`
-	listed, err := w.Go("list", "-deps", "-f", template, filepath.Join(root, "fencekit/study")).Output()
+	listed, err := w.Command("list", "-deps", "-f", template, filepath.Join(root, "fencekit/study")).Output()
 	lines := strings.Split(strings.TrimSpace(string(listed)), "\n")
 	var in inputs
 	if err := cmp.Or(err, in.add(slices.DeleteFunc(slices.Clone(lines), filepath.IsAbs))); err != nil {

@@ -25,7 +25,7 @@ import (
 
 // Builder builds programs that consist of main.go in the current folder.
 type Builder struct {
-	Go       func(args ...string) *exec.Cmd // returns a call of the go command
+	Command  func(args ...string) *exec.Cmd // returns a call of the go command
 	Flags    []string                       // of go build
 	Output   string                         // the path of the program
 	Folder   string                         // for the builder's files; it must be private to the user
@@ -118,7 +118,7 @@ func (b Builder) context() string {
 }
 
 func (b Builder) goBuild(flags ...string) error {
-	_, err := b.Go(slices.Concat([]string{"build", "-o", b.Output}, flags, b.Flags)...).Output()
+	_, err := b.Command(slices.Concat([]string{"build", "-o", b.Output}, flags, b.Flags)...).Output()
 	return err
 }
 
@@ -218,7 +218,7 @@ func (b Builder) complete(s, earlier *shortcut, begun time.Time) error {
 		s.ID, s.Inputs = earlier.ID, earlier.Inputs
 		maps.DeleteFunc(added, func(path, _ string) bool { return earlier.Link.Packages[path] != "" })
 	}
-	s.Inputs.Files = append(slices.Clip(s.Inputs.Files), s.Compile.Tool, s.Link.Tool, b.Go().Path)
+	s.Inputs.Files = append(slices.Clip(s.Inputs.Files), s.Compile.Tool, s.Link.Tool, b.Command().Path)
 	if err := s.Inputs.add(slices.Collect(maps.Keys(added))); err != nil {
 		return err
 	}
