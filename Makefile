@@ -46,9 +46,15 @@ SHARED_BUILD := test test-all install-tools long-parallel long-browser long-kern
 $(SHARED_BUILD): export GOFLAGS := $(shell go env GOFLAGS) $(RELEASE_FLAGS)
 $(SHARED_BUILD): export CGO_ENABLED := 0
 $(SHARED_BUILD): export GOGC := 400
-# Most of a first `make test` is spent compiling Fence, which takes a third less without inlining.
+# Most of a first `make test` is spent compiling Fence, which takes a third less without inlining. The steps of
+# test-all need the release's flags anyway, so there it is faster to compile only with those.
 unit: export GOGC := 800
+ifneq ($(filter test-all,$(MAKECMDGOALS)),)
+export INLINE := 1
+endif
+ifndef INLINE
 unit: export GOFLAGS := $(shell go env GOFLAGS) '-gcflags=$(shell go list -m)/...=-l -dwarf=false'
+endif
 
 # No target is a file, though some have the name of a folder.
 .PHONY: $(shell sed -nE 's/^([a-z-]+):.*/\1/p' Makefile)

@@ -100,9 +100,11 @@ git config --global "url.file://$copy.insteadOf" "https://${new%.git}"
 git init -q -b main && git add -A && git commit -qm release && git tag "v$VERSION"
 cd "$work/empty"
 # go mod tidy also wants what the tests of other modules import, which the cache may lack.
+# With the release's flags the other modules are compiled already, and the kernel reuses what go install compiles.
 published() {
   GOPRIVATE=$new GOPROXY="file://$(go env GOMODCACHE)/cache/download,$(go env GOPROXY)" GOSUMDB=off \
-    GOMODCACHE=$work/modules GOBIN=$work/go CGO_ENABLED=0 GOFLAGS='-trimpath -modcacherw' "$@"
+    GOMODCACHE=$work/modules GOBIN=$work/go CGO_ENABLED=0 \
+    GOFLAGS='-trimpath -gcflags=all=-dwarf=false -modcacherw' "$@"
 }
 published go install "$new/cmd/fence@latest"
 cd "$work/mine"
