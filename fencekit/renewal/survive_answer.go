@@ -91,7 +91,7 @@ func (s *Survival) lateRetry() string {
 func (s *Survival) circumstances() string {
 	switch l := &s.Lease; {
 	case !s.Survives && s.survives(l, stalled):
-		return paragraph("The lease is lost if requests fail at once, but not if they wait for an answer.",
+		return paragraph("The lease can be lost if requests fail at once, not if they wait for an answer.",
 			l.rules().outageNote)
 	case l.Deadline > 0 && !s.survivesPause(l) && s.fault.Pause < l.outlives(l.worstMoment()):
 		return "The lease is lost only if the pause begins during a renewal request."
