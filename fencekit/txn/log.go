@@ -53,11 +53,11 @@ func abortsPerCommit(why reply) func(*trace.Log) float64 {
 }
 
 func finishes(l *trace.Log) audit.Verdict {
-	const noneWaits = "no client is left waiting after %d transactions"
+	const noneWaits = "no client is left waiting after %s"
 	// Without a crash, every end of a built-in client matches one begin, so equal counts mean that none is waiting.
 	if simlog.Links(l) != nil && simlog.CountSteps(l, trace.KindCrash) == 0 {
 		if begun := simlog.CountSteps(l, trace.KindBegin); begun > 0 && begun == simlog.CountSteps(l, trace.KindEnd) {
-			return protocol.Held(noneWaits, begun)
+			return protocol.Held(noneWaits, textutil.Count(begun, "transaction"))
 		}
 	}
 	relevant, indices := simlog.Select(l, trace.KindBegin, trace.KindEnd, trace.KindCrash, trace.KindRestart)
@@ -70,5 +70,5 @@ func finishes(l *trace.Log) audit.Verdict {
 		return protocol.Broken(witness, "the wait never ends for %s",
 			textutil.Join(sliceutil.Map(open, func(p trace.Period) string { return p.Actor }), "and"))
 	}
-	return protocol.Held(noneWaits, len(all))
+	return protocol.Held(noneWaits, textutil.Count(len(all), "transaction"))
 }
