@@ -8,7 +8,7 @@ import (
 )
 
 // Contradictions returns a sentence, without a full stop, for each step of the relation of a log of spans whose clock
-// labels say the opposite, such as: timestamps show that "reserve" of inventory starts 2.998s before its caller,
+// labels say the opposite, such as: "reserve" of inventory appears to start 2.998s before its caller,
 // "order" of checkout. They are in the order of [logical.Order.Contradictions]. By labels alone, these would have come
 // the other way round.
 func Contradictions(o *logical.Order) []string {
