@@ -88,12 +88,14 @@ func (e *Experiment) withCounterNotes(f frame.Frame, ran func(row int) (own setu
 	for _, k := range damage {
 		estimates = append(estimates, e.columnsOf(k)...)
 	}
-	for _, c := range evidence.Columns(f) {
+	// Notes returns a copy, which is costly in a large grid unless the other notes are dropped first.
+	exact := f.WithoutNotes(func(n frame.Note) bool { return n != evidence.ExactNote() })
+	for _, c := range evidence.Columns(exact) {
 		if c.Role().Kind != frame.RoleDifference && !slices.Contains(estimates, c.Name) {
 			continue
 		}
 		f = f.WithNotes(func(row int) []frame.Note {
-			if slices.Contains(c.Notes(row), evidence.ExactNote()) {
+			if len(c.Notes(row)) > 0 {
 				return nil
 			}
 			return e.horizonNotes
