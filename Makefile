@@ -96,7 +96,7 @@ cover: ## run all tests and print the coverage of each package
 	$(GOTEST) -tags manual ./... -timeout 30m -coverprofile=out/cover.out
 	scripts/cover.sh out/cover.out $(FLOOR) $(COVERED)
 
-bench: ## run the benchmarks that docs/contributing/benchmarks.md quotes
+bench: ## run the benchmarks; docs/contributing/benchmarks.md has their limits
 	go test -run=NONE -bench=. -benchmem ./...
 
 golden: ## rewrite the golden files; commit only differences that you can explain
