@@ -4,6 +4,7 @@ package plots_test
 
 import (
 	"bytes"
+	"fmt"
 	"image"
 	"image/color"
 	"image/png"
@@ -70,14 +71,31 @@ func checkWithPoppler(t *testing.T, figure *plots.Figure, gonumText string) {
 	checkLooksLikePNG(t, figure, pdf)
 }
 
+// rendered returns poppler's picture of a PDF. It asks for PPM, because compressing a PNG takes longer than drawing.
+func rendered(t *testing.T, pdf []byte) *image.RGBA {
+	ppm := bytes.NewBuffer(poppler(t, pdf, "pdftoppm", "-r", "300", "-"))
+	var width, height int
+	if _, err := fmt.Fscanf(ppm, "P6\n%d %d\n255\n", &width, &height); err != nil || ppm.Len() != 3*width*height {
+		t.Fatalf("pdftoppm wrote %d bytes for %d × %d pixels: %v", ppm.Len(), width, height, err)
+	}
+	img := image.NewRGBA(image.Rect(0, 0, width, height))
+	for i := range width * height {
+		copy(img.Pix[4*i:], ppm.Next(3))
+		img.Pix[4*i+3] = 0xff
+	}
+	return img
+}
+
 // checkLooksLikePNG compares the mean brightness of small tiles, which tolerates different anti-aliasing.
 func checkLooksLikePNG(t *testing.T, figure *plots.Figure, pdf []byte) {
-	got := frame.Must(png.Decode(bytes.NewReader(poppler(t, pdf, "pdftoppm", "-png", "-r", "300", "-"))))
-	want := frame.Must(png.Decode(bytes.NewReader(bytesOf(t, figure, "png"))))
+	got := rendered(t, pdf)
+	want := frame.Must(png.Decode(bytes.NewReader(bytesOf(t, figure, "png")))).(image.RGBA64Image)
 	const tile = 16
-	brightness := func(img image.Image, left, top int) (mean float64) {
+	brightness := func(img image.RGBA64Image, left, top int) (mean float64) {
 		for i := range tile * tile {
-			mean += float64(color.GrayModel.Convert(img.At(left+i%tile, top+i/tile)).(color.Gray).Y)
+			// This is the formula of color.GrayModel, which would allocate for every pixel.
+			c := img.RGBA64At(left+i%tile, top+i/tile)
+			mean += float64((19595*uint32(c.R) + 38470*uint32(c.G) + 7471*uint32(c.B) + 1<<15) >> 24)
 		}
 		return mean / (tile * tile * 0xff)
 	}

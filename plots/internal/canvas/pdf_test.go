@@ -113,11 +113,17 @@ func (p parsedPDF) glyphs() (all []shownGlyph) {
 	return all
 }
 
-// outlineOf describes the shape and the advance of a glyph.
+// outlineOf encodes the shape and the advance of a glyph.
 func outlineOf(f *sfnt.Font, glyph uint16) string {
 	em := fixed.Int26_6(f.UnitsPerEm())
-	return fmt.Sprint(must(f.LoadGlyph(nil, sfnt.GlyphIndex(glyph), em, nil)),
-		must(f.GlyphAdvance(nil, sfnt.GlyphIndex(glyph), em, xfont.HintingNone)))
+	numbers := []int32{int32(must(f.GlyphAdvance(nil, sfnt.GlyphIndex(glyph), em, xfont.HintingNone)))}
+	for _, segment := range must(f.LoadGlyph(nil, sfnt.GlyphIndex(glyph), em, nil)) {
+		numbers = append(numbers, int32(segment.Op))
+		for _, point := range segment.Args {
+			numbers = append(numbers, int32(point.X), int32(point.Y))
+		}
+	}
+	return string(must(binary.Append(nil, binary.BigEndian, numbers)))
 }
 
 func TestPDFTextIsExtracted(t *testing.T) {
