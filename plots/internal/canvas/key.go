@@ -24,10 +24,14 @@ type Key struct {
 
 	anyLetter bool         // the viewer's fonts supply missing characters, as in SVG
 	drawn     map[int]bool // the labels that were drawn; the others belong to texts that were only measured
+
+	elided map[elision]string // a cache, because a layout shortens each name many times
 }
 
 // NewKey returns an empty key. If viewerFonts is set, characters that the fonts lack are left to the viewer.
-func NewKey(viewerFonts bool) *Key { return &Key{anyLetter: viewerFonts, drawn: map[int]bool{}} }
+func NewKey(viewerFonts bool) *Key {
+	return &Key{anyLetter: viewerFonts, drawn: map[int]bool{}, elided: map[elision]string{}}
+}
 
 // Until it is drawn, label n is the one private character firstLabel+n, so that no cut or line break splits it.
 const firstLabel = 0xF0000

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/text"
 	"gonum.org/v1/plot/vg"
 
@@ -76,14 +77,33 @@ func Elide(style text.Style, txt string, width vg.Length) string {
 	h, _ := style.Handler.(Typesetter)
 	set := h.Key.Substitute(txt)
 	return h.Key.Disambiguate(txt, func(label string) string {
-		// No letter is narrower than a sixth of the font size.
-		for n := min(display.Width(set), int(6*width/style.Font.Size)); n > 1; n-- {
-			if cut := display.Cut(set, n) + label; style.Width(cut) <= width {
-				return cut
-			}
+		if h.Key == nil {
+			return longestCut(style, set, label, width)
 		}
-		return "…" + label
+		e := elision{set, label, style.Font, width}
+		if h.Key.elided[e] == "" {
+			h.Key.elided[e] = longestCut(style, set, label, width)
+		}
+		return h.Key.elided[e]
 	})
+}
+
+// An elision holds the arguments of longestCut that decide its result.
+type elision struct {
+	text, label string
+	font        font.Font
+	width       vg.Length
+}
+
+// longestCut returns as much of a text as fits a width, followed by a label.
+func longestCut(style text.Style, txt, label string, width vg.Length) string {
+	// No letter is narrower than a sixth of the font size.
+	for n := min(display.Width(txt), int(6*width/style.Font.Size)); n > 1; n-- {
+		if cut := display.Cut(txt, n) + label; style.Width(cut) <= width {
+			return cut
+		}
+	}
+	return "…" + label
 }
 
 // longestWord is the number of columns to which a long name or URL is shortened in a title or caption.
