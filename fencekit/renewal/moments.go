@@ -220,7 +220,7 @@ func chancesOf(moments []moment, harms func(*moment) (from, to time.Duration)) c
 			}
 		}
 	}
-	slices.SortFunc(c, func(a, b step) int { return cmp.Compare(a.from, b.from) })
+	sortSteps(c)
 	sum, open := 0.0, 0
 	for i, s := range c {
 		if sum, open = sum+s.chance, open+cmp.Compare(s.chance, 0); open == 0 {
@@ -231,6 +231,35 @@ func chancesOf(moments []moment, harms func(*moment) (from, to time.Duration)) c
 		}
 	}
 	return c
+}
+
+// sortSteps sorts by length. Sorting dominates the time of Advise, so steps of equal weight get a radix sort. With
+// unequal weights, its different order of ties would change how their sum is rounded.
+func sortSteps(steps []step) {
+	var varying time.Duration // the bits in which the lengths differ
+	for _, s := range steps {
+		if s.chance != steps[0].chance || s.from < 0 {
+			slices.SortFunc(steps, func(a, b step) int { return cmp.Compare(a.from, b.from) })
+			return
+		}
+		varying |= s.from ^ steps[0].from
+	}
+	lengths := make([]time.Duration, len(steps))
+	for shift := 0; varying>>shift != 0; shift += 8 {
+		var starts [257]int
+		for i, s := range steps {
+			lengths[i] = s.from
+			starts[s.from>>shift&0xff+1]++
+		}
+		for digit := range 256 {
+			starts[digit+1] += starts[digit]
+		}
+		for _, d := range lengths {
+			digit := d >> shift & 0xff
+			steps[starts[digit]].from = d
+			starts[digit]++
+		}
+	}
 }
 
 // from is chancesOf for harm that every longer stretch does too. Moments that need no stretch at all do not count.
