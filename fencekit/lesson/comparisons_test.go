@@ -126,13 +126,9 @@ func TestCheckComparison(t *testing.T) {
 }
 
 // saidBy returns the words of an algorithm's lesson, and of runs with random workloads and faults.
-func saidBy(t *testing.T, f *protocol.Family, a *protocol.Algorithm) (said []string) {
+func saidBy(t *testing.T, f *protocol.Family, a *protocol.Algorithm, seeds uint64) (said []string) {
 	for _, step := range frame.Must(frame.Must(lesson.Load(f, a.Name)).Run(t.Context())).Diagram.Steps {
 		said = append(said, step.Words...)
-	}
-	seeds := uint64(20)
-	if testing.Short() {
-		seeds = 2
 	}
 	for seed := range seeds {
 		c := frame.Must(f.Config(a.Name, protocol.Setting{N: 3, Seed: seed + 1}))
@@ -148,10 +144,14 @@ func saidBy(t *testing.T, f *protocol.Family, a *protocol.Algorithm) (said []str
 }
 
 func TestEveryComparisonIsTrueAndDecides(t *testing.T) {
+	seeds := uint64(20)
+	if testing.Short() {
+		seeds = 2
+	}
 	checked := 0
 	for _, f := range families.All {
 		for _, a := range f.Algorithms {
-			for _, words := range saidBy(t, f, &a) {
+			for _, words := range saidBy(t, f, &a, seeds) {
 				if !anyComparison.MatchString(words) {
 					continue
 				}

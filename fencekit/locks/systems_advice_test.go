@@ -48,7 +48,6 @@ func (d *dice) randomSettings(p renewal.Preset) experiment {
 
 // forRandomFaults calls check for each preset and fault, with random settings and a length around that of the lease.
 func forRandomFaults(t *testing.T, faults []string, check func(*testing.T, experiment)) {
-	testenv.Slow(t)
 	draws := 1
 	if testenv.Long() {
 		draws = 10
@@ -88,6 +87,7 @@ func compareWithAdvice(t *testing.T, x experiment) {
 }
 
 func TestRunsAgreeWithAdvice(t *testing.T) {
+	testenv.Slow(t)
 	forRandomFaults(t, []string{"kill", "pause", "freeze", "refuse", "restart"}, compareWithAdvice)
 }
 
@@ -116,6 +116,7 @@ func TestRunsAgreeWithAdviceNearTheEndOfALease(t *testing.T) {
 }
 
 func TestProposalsHoldInRuns(t *testing.T) {
+	testenv.Slow(t)
 	forRandomFaults(t, []string{"pause", "freeze"}, func(t *testing.T, x experiment) {
 		q := x.question()
 		q.Target = 3 // a year of recording shows this only if nothing is lost
