@@ -46,6 +46,10 @@ func (n *names) add(p process, family string) error {
 
 // translate replaces the words of a text that are in one list by those of another.
 func translate(text string, from, to []string) string {
+	occurs := func(name string) bool { return strings.Contains(text, name) }
+	if slices.Equal(from, to) || !slices.ContainsFunc(from, occurs) {
+		return text // the usual case, which needs no slow search for words
+	}
 	one := func(name string) string {
 		if at := slices.Index(from, name); at >= 0 {
 			return to[at]

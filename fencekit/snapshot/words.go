@@ -21,8 +21,10 @@ func (u unit) is(o unit) bool {
 	return u.before == o.before && strings.TrimSuffix(u.after, "s") == strings.TrimSuffix(o.after, "s")
 }
 
+var amountPattern = regexp.MustCompile(`^(\p{Sc}?)(\d{1,7}) ?([\pL\p{Sc}]*)$`)
+
 func readAmount(text string) (int, unit, error) {
-	parts := regexp.MustCompile(`^(\p{Sc}?)(\d{1,7}) ?([\pL\p{Sc}]*)$`).FindStringSubmatch(strings.TrimSpace(text))
+	parts := amountPattern.FindStringSubmatch(strings.TrimSpace(text))
 	if parts == nil {
 		return 0, unit{}, fmt.Errorf("%.40q must be a whole number below 10 million: 10, $100 or 5 widgets", text)
 	}

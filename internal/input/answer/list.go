@@ -293,8 +293,11 @@ func (q Question) name(s *scanner) (string, error) {
 	for _, read := range []func(*scanner) string{takeOperation, takeNumbered, takeWord, takeCommitter} {
 		ahead := *s
 		written := read(&ahead)
+		if written == "" {
+			continue
+		}
 		at := slices.IndexFunc(q.Names, func(name string) bool { return Normalize(name) == written })
-		if written != "" && at >= 0 {
+		if at >= 0 {
 			*s = ahead
 			return q.Names[at], nil
 		}
@@ -314,8 +317,11 @@ var digits = regexp.MustCompile(`\d+`)
 // respell returns an unknown name in the style of the question's names, or "" if it is not of their kind.
 func (q Question) respell(written string) string {
 	id := digits.FindString(written)
+	if id == "" {
+		return ""
+	}
 	for _, name := range q.Names {
-		if like := digits.ReplaceAllString(name, id); id != "" && Normalize(like) == written {
+		if like := digits.ReplaceAllString(name, id); Normalize(like) == written {
 			return like
 		}
 	}
