@@ -336,10 +336,8 @@ func (b barTable) alt() string {
 			}
 			for _, c := range row.cells {
 				condition := cmp.Or(row.condition, "With "+row.name)
-				if b.columns != nil && strings.HasPrefix(row.name, "no ") { // "no A and B" would seem to negate both
-					condition = "With " + postureWords(c.series) + " and " + row.name
-				} else if b.columns != nil {
-					condition += " and " + postureWords(c.series)
+				if b.columns != nil { // without the second "with", "no A and B" would seem to negate both
+					condition += " and with " + postureWords(c.series)
 				}
 				parts = append(parts, condition+is+b.spell(c))
 			}

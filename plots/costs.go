@@ -152,7 +152,7 @@ func costNotes(t *table, measure string, measures []string) (notes []string) {
 			why = append(why, "it has no value for "+inWords(t.f, measure))
 			own := sliceutil.Where(measures, func(m string) bool { return has(rows, t.raw(m)) && !has(drawn, t.raw(m)) })
 			if own != nil {
-				why[0] = "its cost is measured in " + inWords(t.f, own[0])
+				why[0] += " (it has one for " + inWords(t.f, own[0]) + ")"
 			}
 		}
 		if why != nil && !has(rows, ys) {

@@ -19,15 +19,15 @@ import (
 	"fence/plots/internal/numfmt"
 )
 
-// legend says what is measured and what is a formula. The series have their names beside them.
+// legend says what is simulated and what is a formula. The series have their names beside them.
 func (d costsData) legend(pl *chart.Plot) (l chart.Legend) {
 	p := pl.P
 	_, y := pl.Axes()
-	grey, measured := Style{Color: p.Muted, Shape: Disc}, "measured"
+	grey, simulated := Style{Color: p.Muted, Shape: Disc}, "simulated"
 	if d.hasWhiskers(y.Log) {
-		measured += ", with " + d.limits
+		simulated += ", with " + d.limits
 	}
-	l.Add(measured, func(p *canvas.Renderer, c vg.Canvas, r vg.Rectangle) {
+	l.Add(simulated, func(p *canvas.Renderer, c vg.Canvas, r vg.Rectangle) {
 		if middle := (r.Min.Y + r.Max.Y) / 2; d.o.X != "" {
 			canvas.StrokePath(c, canvas.Segment(nil, r.Min.X, middle, r.Max.X, middle), p.Muted, p.Thin)
 		}

@@ -250,7 +250,7 @@ func (d costsData) trouble() string {
 
 // key says in words what the legend shows.
 func (d costsData) key(log bool) string {
-	parts := []string{"Points are measurements"}
+	parts := []string{"Points are simulation results"}
 	if d.hasFormulas() {
 		parts[0] += ". Wide lines show what theory predicts"
 	}
@@ -285,7 +285,7 @@ func (d costsData) words(c *chart.Chart) (lead, alt string) {
 	trends := sliceutil.Map(d.series, func(s costSeries) string {
 		text := "For " + textutil.Join(sliceutil.Map(s.names, func(name string) string { return "“" + name + "”" }),
 			"and") +
-			", the measured cost " + s.trend(measure)
+			", the simulated cost " + s.trend(measure)
 		if s.written != nil {
 			text += ". Theory predicts " + strings.Join(s.written, " or ")
 		}

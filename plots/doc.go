@@ -25,7 +25,7 @@
 //	Failover   the effect of a failover that forgets tokens                a frame from fencekit.Failover
 //	Drift      the clock errors that a margin absorbs                      a frame from fencekit.Drift
 //	Trials     a histogram of a counter for each posture                   a frame from fencekit.Trials
-//	Costs      measured costs of algorithms over their formulas            a frame from a protocol family's Costs
+//	Costs      simulated costs of algorithms over their formulas           a frame from a protocol family's Costs
 //	Curves     measured points over the lines of formulas                  any frame
 //	Bars       grouped or stacked bars with intervals                      any frame
 //	Band       signed values over the band in which they should lie        any frame

@@ -163,7 +163,7 @@ func TestMissingBarIsSaid(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := "expiry check, the value is 3. With the combined faults and fencing, the value is missing"
+	want := "expiry check, the value is 3. With the combined faults and with fencing, the value is missing"
 	if !strings.Contains(figure.Alt, want) {
 		t.Errorf("got %q, want %q in it", figure.Alt, want)
 	}

@@ -31,17 +31,17 @@ func ExampleFailover() {
 	// All bars share one linear scale.
 	// Confidence intervals are in parentheses.
 	// Panel 1 has the heading “writes that overwrite newer work”.
-	// With fencing and no failover, the count is 0.
-	// With strict fencing and no failover, the count is 0.
-	// With lossy failover and fencing, the count is 26 (17 to 38).
-	// With lossy failover and strict fencing, the count is 2 (0 to 7).
-	// With consensus and fencing, the count is 0.
-	// With consensus and strict fencing, the count is 0.
+	// With no failover and with fencing, the count is 0.
+	// With no failover and with strict fencing, the count is 0.
+	// With lossy failover and with fencing, the count is 26 (17 to 38).
+	// With lossy failover and with strict fencing, the count is 2 (0 to 7).
+	// With consensus and with fencing, the count is 0.
+	// With consensus and with strict fencing, the count is 0.
 	// Panel 2 has the heading “writes refused before their lease was due to end”.
-	// With fencing and no failover, the count is 0.
-	// With strict fencing and no failover, the count is 0.
-	// With lossy failover and fencing, the count is 166 (132 to 212).
-	// With lossy failover and strict fencing, the count is 317 (271 to 363).
-	// With consensus and fencing, the count is 0.
-	// With consensus and strict fencing, the count is 0.
+	// With no failover and with fencing, the count is 0.
+	// With no failover and with strict fencing, the count is 0.
+	// With lossy failover and with fencing, the count is 166 (132 to 212).
+	// With lossy failover and with strict fencing, the count is 317 (271 to 363).
+	// With consensus and with fencing, the count is 0.
+	// With consensus and with strict fencing, the count is 0.
 }

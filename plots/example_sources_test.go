@@ -32,19 +32,19 @@ func ExampleSources() {
 	// All bars share one linear scale.
 	// Confidence intervals are in parentheses.
 	// Panel 1 has the heading “writes that destroy newer work”.
-	// With pauses and no protection, the count is 241 (222 to 260).
-	// With pauses and expiry check, the count is 4 (1 to 10).
-	// With pauses and fencing, the count is 0.
-	// With delay and no protection, the count is 0 (0 to 3).
-	// With delay and expiry check, the count is 0 (0 to 3).
-	// With delay and fencing, the count is 0.
-	// With clock steps and no protection, the count is 0 (0 to 3).
-	// With clock steps and expiry check, the count is 0 (0 to 3).
-	// With clock steps and fencing, the count is 0.
-	// With clock drift and no protection, the count is 0 (0 to 3).
-	// With clock drift and expiry check, the count is 0 (0 to 3).
-	// With clock drift and fencing, the count is 0.
-	// With the combined faults and no protection, the count is 243 (224 to 262).
-	// With the combined faults and expiry check, the count is 4 (1 to 10).
-	// With the combined faults and fencing, the count is 0
+	// With pauses and with no protection, the count is 241 (222 to 260).
+	// With pauses and with expiry check, the count is 4 (1 to 10).
+	// With pauses and with fencing, the count is 0.
+	// With delay and with no protection, the count is 0 (0 to 3).
+	// With delay and with expiry check, the count is 0 (0 to 3).
+	// With delay and with fencing, the count is 0.
+	// With clock steps and with no protection, the count is 0 (0 to 3).
+	// With clock steps and with expiry check, the count is 0 (0 to 3).
+	// With clock steps and with fencing, the count is 0.
+	// With clock drift and with no protection, the count is 0 (0 to 3).
+	// With clock drift and with expiry check, the count is 0 (0 to 3).
+	// With clock drift and with fencing, the count is 0.
+	// With the combined faults and with no protection, the count is 243 (224 to 262).
+	// With the combined faults and with expiry check, the count is 4 (1 to 10).
+	// With the combined faults and with fencing, the count is 0
 }

@@ -145,7 +145,8 @@ func (t telling) prevention(c audit.Case) document.List {
 
 // notes says what the reader of the file assumed, and what the rules assumed or passed over.
 func (t telling) notes() document.Lines {
-	return append(readerNotes(t.log.Header.Remarks), views.AuditNotes(t.log, &t.Report)...)
+	return slices.Concat(readerNotes(t.log.Header.Remarks), views.AuditNotes(t.log, &t.Report),
+		views.FamilyHints(t.log))
 }
 
 // readerNotes lists the remarks of a file's reader under a sentence that introduces them.

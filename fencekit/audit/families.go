@@ -264,8 +264,10 @@ func FamilyOf(l *trace.Log) string {
 	return families[0].Name
 }
 
-// FamiliesOf returns the families whose rules judge a log: the one that its header names, or else [FamilyOf] and all others that
-// an event tells of. Clients that act as holders, or are in a span, are judged as a lease's beside them.
+// FamiliesOf returns the families whose rules judge a log: the one that its header names, or else [FamilyOf] and every
+// other family that an event identifies (see [Family.Tells]). The lease rules also judge clients that act as holders or
+// are in a span. A family that merely reads the same events is not included: a log of only create and deliver events is
+// causal, and must name the family multicast to be checked for total order.
 func FamiliesOf(l *trace.Log) []string {
 	names := []string{FamilyOf(l)}
 	if l.Header.Family != "" {

@@ -26,7 +26,7 @@ func reviewSetting(a *protocol.Algorithm, s protocol.Setting) protocol.Remarks {
 func presetDelay(a *protocol.Algorithm, s protocol.Setting) []string {
 	n, preset := nodeKnobs{"", s.Knobs}, nodeKnobs{"", a.Preset}
 	if delay := preset.mean("lock-delay"); delay > 0 && delay == n.mean("lock-delay") && n.has("lead") {
-		return []string{fmt.Sprintf("a takeover after an expiry includes the preset's lock-delay of %v", delay)}
+		return []string{fmt.Sprintf("a takeover after an expiry includes %s's lock-delay of %v", a.Name, delay)}
 	}
 	return nil
 }

@@ -81,7 +81,7 @@ func TestBadSettings(t *testing.T) {
 		{"token-ring", "lode", "1", `has no parameter "lode"; did you mean "load"?`},
 		{"token-ring", "load", "2", "load = 2: must be within [0, 1]"},
 		{"token-ring", "entries", "-1", `entries = "-1": must be a whole number of 0 or more`},
-		{"token-ring", "work", "5", `work = "5": must be a non-negative duration`},
+		{"token-ring", "work", "5", `work = "5": must be a non-negative duration such as 250ms; the unit is missing`},
 		{"token-ring", "loss", "1.5", "1.5"},
 		{"token-ring", "fault", "at 5ms crash P9", "P9"},
 		{"token-ring", "delay", "exp(5)", "delay = "},

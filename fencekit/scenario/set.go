@@ -36,17 +36,24 @@ func (s *Scenario) Set(name, value string) (*Scenario, error) {
 	case dotted && (what == "after" || what == "at") && s.stepNamed(of) >= 0:
 		setStep(top, of, what, text)
 	default:
-		return nil, pkg.In("set").Errorf("unknown setting %q. You can set seed, until, max-events or title. For a "+
-			"message (%s), set MESSAGE.delay. For a process (%s), set NODE.offset, NODE.drift or NODE.start. "+
-			"For an event (%s), set EVENT.after or EVENT.at", textfile.Clip(name),
-			short(s.Messages()),
-			short(s.Nodes()), short(s.Events()))
+		return nil, pkg.In("set").Errorf("unknown setting %q. You can set seed, until, max-events or title%s%s%s",
+			textfile.Clip(name), settingHint("a message", s.Messages(), "MESSAGE.delay"),
+			settingHint("a process", s.Nodes(), "NODE.offset, NODE.drift or NODE.start"),
+			settingHint("an event", s.Events(), "EVENT.after or EVENT.at"))
 	}
 	next, err := read(top, s.name)
 	if err != nil { // its lines are those of a file that has not what was set
 		return nil, pkg.Errorf("set %s = %q: %w", name, textfile.Clip(value), usererr.Causes(err))
 	}
 	return next, nil
+}
+
+// settingHint returns a further sentence that says what can be set for the names, or "" if there are none.
+func settingHint(kind string, names []string, settings string) string {
+	if len(names) == 0 {
+		return ""
+	}
+	return ". For " + kind + " (" + short(names) + "), set " + settings
 }
 
 // short lists the first of some names.

@@ -10,7 +10,6 @@ import (
 	"fence/fencekit/lesson"
 	"fence/fencekit/protocol"
 	"fence/fencekit/steps"
-	"fence/fencekit/trace"
 	"fence/internal/display"
 	"fence/internal/label"
 	"fence/internal/present/document"
@@ -74,7 +73,7 @@ func LessonGiven(s *lesson.Solution) []string {
 
 // LessonResults tells the outcome, the rules and the cost.
 func LessonResults(s *lesson.Solution) []string {
-	lines := sliceutil.Map(s.Outcome, func(f protocol.Fact) string { return factText(s.Log.Header.Family, f) })
+	lines := sliceutil.Map(s.Outcome, factText)
 	var kept []string
 	lastReason := ""
 	for _, v := range s.Rules {
@@ -94,7 +93,7 @@ func LessonResults(s *lesson.Solution) []string {
 		if v.Sentence == lastReason {
 			line += " for the same reason."
 		} else {
-			line += ". " + asReason(s, strings.TrimSuffix(v.Sentence, ".")) + "."
+			line += ": " + strings.TrimSuffix(v.Sentence, ".") + "."
 		}
 		lastReason = v.Sentence
 		lines = append(lines, line)
@@ -118,34 +117,11 @@ var announcements = map[string]string{
 }
 
 // factText formats a fact for display. The value itself cannot change, because lesson files compare it.
-func factText(family string, f protocol.Fact) string {
+func factText(f protocol.Fact) string {
 	if text, ok := announcements[f.Value]; ok && f.Name == "Announcement" {
 		return text
 	}
-	values := strings.Split(f.Value, "; then ")
-	if family != "cut" || len(values) == 1 { // "cut" is the family in the logs of snapshots
-		return label.Fact(f.Name) + ": " + f.Value + "."
-	}
-	for i := range values {
-		values[i] += fmt.Sprintf(" in snapshot %d", i+1)
-	}
-	return label.Fact(f.Name) + ": " + strings.Join(values, ", and ") + "."
-}
-
-// asReason makes a sentence of a verdict's text. A name must keep its case, so a text that may begin with a lower-case
-// name gets an introduction instead of a capital letter.
-func asReason(s *lesson.Solution, text string) string {
-	word, _, _ := strings.Cut(text, " ")
-	word = strings.TrimSuffix(word, "'s")
-	mentions := func(e trace.Event) bool {
-		return e.Actor == word || slices.ContainsFunc(e.Fields, func(f trace.Field) bool { return f.Value == word })
-	}
-	isName := strings.ContainsAny(word, "0123456789") || textutil.Contains(s.Given[0], word) ||
-		slices.ContainsFunc(s.Log.Events, mentions)
-	if sentence := textutil.Capitalize(text); sentence == text || !isName {
-		return sentence
-	}
-	return "That is because " + text
+	return label.Fact(f.Name) + ": " + f.Value + "."
 }
 
 // InitialStates lists what the lanes of a diagram start with. It is empty if they have no notes.

@@ -31,10 +31,38 @@ func AuditNotes(l *trace.Log, r *audit.Report) []string {
 	notes = append(notes, uncheckedNotes(r)...)
 	if Unjudged(l, r) && slices.ContainsFunc(l.Events, hasMessage) {
 		notes = append(notes, "this log has messages but no lease events, and names no family. The command "+
-			WhatCausalityDoes+". To check the order of deliveries, write family=causal in the log's header, "+
-			"or after the word timeline")
+			WhatCausalityDoes+". To check the order of deliveries, "+nameFamily("causal"))
 	}
 	return notes
+}
+
+// nameFamily tells the user to name a log's family. The syntax depends on the format, so it refers to the help.
+func nameFamily(family string) string {
+	return "name the family " + family + " in the log (see fence audit -h --all)"
+}
+
+// furtherFamilies lists families that have more rules for a kind of event, but are not inferred from it.
+var furtherFamilies = []struct {
+	kind           trace.Kind
+	family, checks string
+}{
+	{"create", "multicast", "that all members deliver messages in the same order"},
+	{"request", "mutex", "that every request is granted"},
+	{"queue", "ordering", "that no version waits for ever"},
+}
+
+// FamilyHints says which families would check more of a log that names none.
+func FamilyHints(l *trace.Log) (hints []string) {
+	if l.Header.Family != "" || l.Header.Doubt.StandIns != nil { // an application's log cannot name a family
+		return nil
+	}
+	for _, f := range furtherFamilies {
+		hasKind := slices.ContainsFunc(l.Events, func(e trace.Event) bool { return e.Kind == f.kind })
+		if hasKind && !slices.Contains(audit.FamiliesOf(l), f.family) {
+			hints = append(hints, "To also check "+f.checks+", "+nameFamily(f.family)+".")
+		}
+	}
+	return hints
 }
 
 // uncheckedNotes lists the events that no rule read, in one note for each reason.
@@ -44,9 +72,9 @@ func uncheckedNotes(r *audit.Report) []string {
 	for _, x := range r.Unjudged {
 		reason := ""
 		if x.Family != "" {
-			reason = ". To check such events, write family=" + x.Family + " in the log's header"
+			reason = ". To check such events, " + nameFamily(x.Family)
 		} else if x.Lacks != "" {
-			reason = fmt.Sprintf(". Such events are checked only if they have a field named %q", x.Lacks)
+			reason = fmt.Sprintf(". Such events are checked if they have a field named %q", x.Lacks)
 		}
 		reasons = append(reasons, reason)
 		events[reason] = append(events[reason], textutil.Count(x.Count, `"`+string(x.Kind)+`" event`))

@@ -365,7 +365,8 @@ func checkListedCounters(t *testing.T, page string, least int) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	stated := regexp.MustCompile("(?m)^Counters: (?:none|`([^`]*)`)").FindAllStringSubmatch(string(text), -1)
+	stated := regexp.MustCompile("(?m)^(?:Counters: (?:none|`([^`]*)`)|Violated: `([^`]*)`)").
+		FindAllStringSubmatch(string(text), -1)
 	var rows []auditRow
 	if err := json.Unmarshal([]byte(Fence("audit", page, "-f", "json").Out), &rows); err != nil {
 		t.Fatal(err)
@@ -381,12 +382,19 @@ func checkListedCounters(t *testing.T, page string, least int) {
 		}
 		var got []string // every counter that has a finding, and those that the page names
 		for _, f := range row.Findings {
-			got = append(got, fmt.Sprintf("%s=%v", f.Counter, counters[f.Counter]))
+			if value, isCounter := counters[f.Counter]; isCounter {
+				got = append(got, fmt.Sprintf("%s=%v", f.Counter, value))
+			} else {
+				got = append(got, f.Counter) // the name of a rule
+			}
 		}
 		want := strings.Fields(stated[i][1])
 		for _, c := range want {
 			name, _, _ := strings.Cut(c, "=")
 			got = append(got, fmt.Sprintf("%s=%v", name, counters[name]))
+		}
+		if rules := stated[i][2]; rules != "" {
+			want = strings.Split(rules, ", ")
 		}
 		slices.Sort(got)
 		slices.Sort(want)

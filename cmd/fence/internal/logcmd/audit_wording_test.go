@@ -59,7 +59,7 @@ func TestAuditsSayWhatTheLogsShowAndNoMore(t *testing.T) {
 		{pair + "app.csv --brief", apart, "since no line"},
 		{pair + "app.csv --format json", `"` + apart, "since no line"},
 		{pair + "app.csv --map time=timestamp,actor=pod,event=msg", apart, ""},
-		{"explain locks/redlock", "applied” is violated at step 10. At 12.015 s", "A.0.0"},
+		{"explain locks/redlock", "applied” is violated at step 10: at 12.015 s", "A.0.0"},
 	} {
 		r := Fence(Words(c.line)...)
 		out := r.Out + r.Errors

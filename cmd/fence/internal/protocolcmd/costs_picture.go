@@ -110,7 +110,17 @@ func (p costPicture) figure(rows frame.Frame) (*plots.Figure, error) {
 		notes = append(notes, "Algorithms that are broken on purpose were not run: "+strings.Join(p.leftOut, ", "))
 	}
 	chart.Note = strings.Join(notes, "\n")
-	return views.ForPaper(chart.Figure(rows))
+	figure, err := views.ForPaper(chart.Figure(rows))
+	if err != nil {
+		return nil, err
+	}
+	// The caption repeats the notes, but it already has the number of runs from the table's caption.
+	figure.Caption = strings.Replace(figure.Caption, " "+p.sampleSize()+".", "", 1)
+	return figure, nil
+}
+
+func (p costPicture) sampleSize() string {
+	return "Each value is based on " + textutil.Count(p.options.Runs, "run")
 }
 
 // setting says what is the same for all points. Algorithms that are cheap under full load may be dear without.
@@ -124,7 +134,7 @@ func (p costPicture) setting(varied []string) string {
 			with = append(with, knob+" = "+s.Knobs[knob])
 		}
 	}
-	said := "Each value is the mean of " + textutil.Count(p.options.Runs, "run")
+	said := p.sampleSize()
 	if with == nil {
 		return said
 	}

@@ -33,7 +33,7 @@ func TestEachChartOfCostsHasItsQuestionAndEveryAlgorithm(t *testing.T) {
 				t.Errorf("%s: want the question and %q in\n%s", f.Name, want, texts)
 			}
 		}
-		said := strings.FieldsFunc(texts, func(r rune) bool { return strings.ContainsRune(" ,:\n", r) })
+		said := strings.FieldsFunc(texts, func(r rune) bool { return strings.ContainsRune(" ,:“”\n", r) })
 		for _, name := range f.AlgorithmNames() {
 			if !slices.Contains(said, name) {
 				t.Errorf("%s: %s is missing from\n%s", f.Name, name, texts)
@@ -46,8 +46,8 @@ func TestFlagsReplaceTheQuestionOfAChartOfCosts(t *testing.T) {
 	const txn = "txn --algorithms optimistic"
 	for _, c := range []struct{ args, want, not string }{
 		{"mutex -n 2,3", "\n2(n−1)\n", "; formula"},
-		{"mutex -n 2,3", "“bakery” is not drawn, because its cost is measured in accesses per entry",
-			"bakery,"},
+		{"mutex -n 2,3", "“bakery” is not drawn, because it has no value for messages per entry", "bakery,"},
+		{"mutex -n 2,3", "accesses per entry)", "measured"},
 		{"mutex -n 4 --algorithms maekawa --set load=0 --set load=1", "3(quorum−1) at load 0", "?"},
 		{"deadlock --algorithms ignore,banker", "(no value beyond ", "formula"},
 		{"mutex -n 5 --algorithms ricart-agrawala", "8; formula 2(n−1) = 8", "not run"},
