@@ -46,14 +46,13 @@ SHARED_BUILD := test test-all install-tools long-parallel long-browser long-kern
 $(SHARED_BUILD): export GOFLAGS := $(shell go env GOFLAGS) $(RELEASE_FLAGS)
 $(SHARED_BUILD): export CGO_ENABLED := 0
 $(SHARED_BUILD): export GOGC := 400
-# Most of a first `make test` is spent compiling Fence, which takes a third less without inlining. The steps of
-# test-all need the release's flags anyway, so there it is faster to compile only with those.
+# Most of a first `make test` is spent compiling, which takes a third less without inlining. The packages in which the
+# tests spend much time, such as the runtime, keep it. test-all needs the release's flags anyway, and uses only those.
+NOT_INLINED = $(shell go list -m) crypto net github.com gonum.org codeberg.org google.golang.org go.etcd.io
+export IN_TEST_ALL ?= $(filter test-all,$(MAKECMDGOALS))
 unit: export GOGC := 800
-ifneq ($(filter test-all,$(MAKECMDGOALS)),)
-export INLINE := 1
-endif
-ifndef INLINE
-unit: export GOFLAGS := $(shell go env GOFLAGS) '-gcflags=$(shell go list -m)/...=-l -dwarf=false'
+ifeq ($(IN_TEST_ALL),)
+unit: export GOFLAGS := $(shell go env GOFLAGS) $(foreach root,$(NOT_INLINED),'-gcflags=$(root)/...=-l -dwarf=false')
 endif
 
 # No target is a file, though some have the name of a folder.

@@ -48,6 +48,7 @@ const (
 )
 
 func TestTheRuleForTheEnd(t *testing.T) {
+	testenv.Slow(t)
 	for want, cases := range map[lease.End][]string{
 		lease.EndCut: {"", "writes=3", "clients=8", "lease=5s", "lease=10s", "pause=5s", "lease=1h work=2s",
 			"lease=5s pause=lognormal(20ms,0.8)", "pause-rate=10 pause=exp(20ms)", longPause + "horizon=2h",

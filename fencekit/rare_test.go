@@ -166,6 +166,7 @@ func TestRareRefusals(t *testing.T) {
 
 // A rate of exactly 0 is a strong claim, so it is checked against plain trials with harsh, random parameters.
 func TestPreventedEventsNeverHappen(t *testing.T) {
+	testenv.Slow(t)
 	r := rand.New(rand.NewPCG(61, 1))
 	choices := [][]string{
 		{"failover=none", "failover=lossy", "failover=consensus"}, {"failover-every=exp(4s)"},

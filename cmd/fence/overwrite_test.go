@@ -39,6 +39,7 @@ const somePauses = "# recorded: 3600s\npause_ms\n20\n4000\n"
 // TestNoCommandOverwritesItsInput finds the arguments and flags that name files by looking at the commands, so it also
 // covers those that are added later.
 func TestNoCommandOverwritesItsInput(t *testing.T) {
+	testenv.Slow(t)
 	content := map[string]string{
 		"":         ReadFile(t, "testdata/released/messages.log"),
 		"params":   ReadFile(t, "testdata/released/params.yaml"),

@@ -51,6 +51,7 @@ func TestCommitWaitKeepsTheOrder(t *testing.T) {
 }
 
 func TestPrecisionIsAsQuoted(t *testing.T) {
+	testenv.Slow(t)
 	f := frame.Must(Precision(t.Context(), 5*time.Millisecond))
 	for row, us := range map[int][2]float64{0: {0.001, 0.1}, 1: {0.001, 0.2}, 2: {10, 1000}, 6: {10_000, 50_000}} {
 		if cell(f, "error_us_p50", row) < us[0] || cell(f, "error_us_p99", row) > us[1] || cell(f, "misordered_pct", row) > 0 != (row == 6) {

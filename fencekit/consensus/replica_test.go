@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // stormy is a run with random crashes, partitions and losses, in which the timers start every election.
@@ -47,6 +48,7 @@ func durable(run *sim.Result, ack trace.Event) bool {
 }
 
 func TestTokensAreOnAMajorityOfDisks(t *testing.T) {
+	testenv.Slow(t)
 	for algorithm, safe := range map[string]bool{"raft": true, "forgetful": false} {
 		tokens, lost, violations := 0, 0, 0
 		for seed := range uint64(60) {
@@ -85,6 +87,7 @@ func TestLostDisksBreakTheLog(t *testing.T) {
 }
 
 func TestElectionsFollowTheSeed(t *testing.T) {
+	testenv.Slow(t)
 	winners := map[string]bool{}
 	for seed := range uint64(4) {
 		_, run, err := sim.RunTwice(stormy("raft", 3*seed))

@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 )
 
 func TestMain(m *testing.M) {
@@ -61,6 +62,7 @@ func promising(a protocol.Algorithm) *protocol.Family {
 // None missed and none invented, in every order of messages. FENCE_LONG takes every workload of three transactions on three items,
 // and needs -timeout 1h.
 func TestEveryOrder(t *testing.T) {
+	testenv.Slow(t)
 	workloads := []string{twoCycles}
 	if long {
 		workloads = slices.Concat(sliceutil.Map(sliceutil.UpTo(10), func(operations int) []string { return allPrograms(3, operations) })...)

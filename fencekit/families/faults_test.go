@@ -80,6 +80,7 @@ func runAndJudge(ctx context.Context, f *protocol.Family, algorithm string, s pr
 
 // An algorithm may break its rules under a fault that it does not claim to survive, but it must not panic.
 func TestNoFaultCausesAPanic(t *testing.T) {
+	testenv.Slow(t)
 	seeds := 8
 	if testing.Short() {
 		seeds = 2

@@ -12,6 +12,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"fence/internal/testenv"
 )
 
 // cells are programs such as cells are, by name. The test binary runs one when the environment names it.
@@ -123,6 +125,7 @@ func TestInterruptedCellGoesOnWithWhatItHas(t *testing.T) {
 }
 
 func TestCellEndsWithItsKernel(t *testing.T) {
+	testenv.Slow(t)
 	cmd := exec.Command(os.Args[0])
 	cmd.Env = append(os.Environ(), "FENCE_TEST_CELL=orphan")
 	said, err := cmd.Output()

@@ -356,6 +356,7 @@ func TestTimeWithoutALeaderIsNotNegative(t *testing.T) {
 }
 
 func TestAProposalNamesARenewalPeriodThatItCannotSet(t *testing.T) {
+	testenv.Slow(t)
 	for name, want := range map[string]bool{"shedlock": true, "redlock": true, "dynamodb": false} {
 		l := preset(t, name)
 		l.Retry = 2 * second

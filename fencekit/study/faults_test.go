@@ -24,6 +24,7 @@ func eachAttempt(edit func(a *lease.Attempt, r *rand.Rand)) Option {
 // Each quantity has a random stream of its own, so an edit that sets one must equal the parameter that sets it. These
 // edits make the clients use up many more attempts than were drawn.
 func TestAScheduleThatRunsOutIsExtended(t *testing.T) {
+	testenv.Slow(t)
 	eager := With(eachAttempt(func(a *lease.Attempt, _ *rand.Rand) {
 		a.Think, a.Work, a.Pauses = 0, 100*time.Millisecond, nil
 	}))

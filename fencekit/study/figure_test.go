@@ -280,6 +280,7 @@ func checkLegible(t *testing.T, f Figure) {
 }
 
 func TestEverySettingWorksOnEveryChart(t *testing.T) {
+	testenv.Slow(t)
 	for name, c := range everyChart(t) {
 		t.Run(name, func(t *testing.T) {
 			for axisName, s := range c.sides() {

@@ -12,6 +12,7 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 func solveText(text string, speed float64, trustClock bool) (frame.Frame, error) {
@@ -65,6 +66,7 @@ func TestExercisesOnPaper(t *testing.T) {
 
 // Ranges are computed from a known receiver, which must be among the solutions. Every solution must give those ranges.
 func TestLocateFindsTheReceiver(t *testing.T) {
+	testenv.Slow(t)
 	r := dist.NewStream(1, "locate")
 	ambiguous := 0
 	for i := range 2000 {

@@ -15,6 +15,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -84,6 +85,7 @@ func TestEveryLessonIsOfAnAlgorithm(t *testing.T) {
 }
 
 func TestNoTextOfALessonsPictureHidesAnother(t *testing.T) {
+	testenv.Slow(t)
 	eachAlgorithm(t, func(t *testing.T, f *protocol.Family, a *protocol.Algorithm) {
 		figure, err := plots.Steps(shipped(t, f, a.Name).Diagram)
 		if err != nil {

@@ -49,6 +49,7 @@ func TestAdviseOnOneFaultInEveryFormat(t *testing.T) {
 }
 
 func TestAdvisePrefersAFileToADuration(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "45s", "# recorded: 24h\nduration_s\n1\n")
 	Mentions(t, MustRun(t, Words("advise --outages 45s -f csv")...), "lost_per_year")

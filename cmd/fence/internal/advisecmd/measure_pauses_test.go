@@ -14,6 +14,7 @@ import (
 
 //testenv:race
 func TestMeasurePausesKeepsAnInterruptedRecording(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	ctx, cancel := context.WithCancel(t.Context())
 	var out bytes.Buffer

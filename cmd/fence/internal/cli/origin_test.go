@@ -12,6 +12,7 @@ import (
 	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit/frame"
 	"fence/internal/experiment/provenance"
+	"fence/internal/testenv"
 )
 
 const slowPauses, fastPauses = "# recorded: 100s\npause_ms\n4000\n5000\n", "# recorded: 10s\npause_ms\n4000\n6000\n"
@@ -29,6 +30,7 @@ func recordOf(t *testing.T, args string) (r provenance.Record) {
 func compact(text json.RawMessage) string { return string(frame.Must(json.Marshal(text))) }
 
 func TestTheOriginListsTheValuesThatRan(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "slow.csv", slowPauses)
 	WriteFile(t, "fast.csv", fastPauses)
@@ -84,6 +86,7 @@ func TestTheOriginOfCostsListsTheKnobsThatRan(t *testing.T) {
 }
 
 func TestResultsHaveTheDigestsOfTheirInputs(t *testing.T) {
+	testenv.Slow(t)
 	dir := t.TempDir()
 	t.Chdir(dir)
 	const params = "pause: file(slow.csv)\n"

@@ -10,6 +10,7 @@ import (
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit"
+	"fence/internal/testenv"
 )
 
 // What a result and the file beside it replace keeps its permissions, whatever the process takes from new files.
@@ -57,6 +58,7 @@ func TestWhatCannotBeWrittenIsSaidInTheWordsOfTheProgram(t *testing.T) {
 }
 
 func TestFormatsAndExtensions(t *testing.T) {
+	testenv.Slow(t)
 	for _, c := range []struct {
 		format, file string
 		want         string // the form, or what the error says

@@ -8,6 +8,7 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 func TestPlainWords(t *testing.T) {
@@ -199,6 +200,7 @@ func TestTopSaysWhatItFound(t *testing.T) {
 
 // A parameter that is given, or varies, and decides nothing is said to, and why; one that counts is not.
 func TestParametersThatDecideNothingAreNamed(t *testing.T) {
+	testenv.Slow(t)
 	for args, want := range map[string]string{
 		"compare --drift 500": "drift has no effect: " +
 			"sources = all does not include drift",
@@ -279,6 +281,7 @@ func TestRecordingsThatAreVariedBringTheirRates(t *testing.T) {
 
 // What a parameter file says about how often pauses come goes with the pause that it names, and stays without one.
 func TestALaterRecordingOverAParameterFile(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "first.csv", "# recorded: 40s\npause_ms\n4000\n5000\n")
 	WriteFile(t, "second.csv", "# recorded: 100s\npause_ms\n4000\n5000\n")

@@ -14,6 +14,7 @@ import (
 	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit/audit"
 	"fence/fencekit/lease"
+	"fence/internal/testenv"
 )
 
 // auditRow is what a script reads of an audit in JSON.
@@ -216,6 +217,7 @@ func TestAuditWithoutCounters(t *testing.T) {
 
 // What the rules find stands in every form, whatever else the log tells of; no log without a verdict looks like a sound one.
 func TestAuditShowsWhatItFindsInEveryForm(t *testing.T) {
+	testenv.Slow(t)
 	quoted := newExcerpts(t)
 	t.Chdir(t.TempDir())
 	const overlap = "0 | A | begin | span=lead\n5 | A | send | msg=m1 to=B\n10 | B | begin | span=lead\n20 | A | end | span=lead\n30 | B | end | span=lead\n"

@@ -300,6 +300,7 @@ func TestTimesOfOtherFiles(t *testing.T) {
 
 // A picture that would take minutes is refused at once.
 func TestPicturesOfTracesHaveALimit(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	events := strings.Repeat(`{"timeUnixNano":1000000000000000000,"name":"x"},`, logcmd.MostPictured)
 	WriteFile(t, "many.json",

@@ -5,9 +5,11 @@ import (
 	"testing"
 
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 func TestCostsOfALeaderSayWhatTheyRestOn(t *testing.T) {
+	testenv.Slow(t)
 	const costs = "costs locks --algorithms plain --runs 1 --set renew=3s --set lead=5m "
 	for args, want := range map[string]string{
 		"--set fence=strict":                    "refused",

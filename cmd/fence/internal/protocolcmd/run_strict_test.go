@@ -6,9 +6,11 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 func TestStrictRuns(t *testing.T) {
+	testenv.Slow(t)
 	for args, want := range map[string]int{
 		"checkout":                                       cli.ExitFine,
 		"mutex/ricart-agrawala":                          cli.ExitFine,

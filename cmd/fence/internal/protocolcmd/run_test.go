@@ -28,6 +28,7 @@ func TestRunShowsEventsStampsAndExpectations(t *testing.T) {
 
 // Every scenario that comes with the program runs, and its log is enough for causality to come to the same stamps.
 func TestShippedScenariosRun(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	for _, name := range scenario.Shipped() {
 		if out := MustRun(t, "run", name); !strings.Contains(out, ": OK, because ") ||

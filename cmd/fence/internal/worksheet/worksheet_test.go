@@ -70,6 +70,7 @@ func plain(t *testing.T, p Page) string {
 }
 
 func TestOraclesAgreeWhateverTheQuestionLeavesOpen(t *testing.T) {
+	testenv.Slow(t)
 	eachSheet(t, func(t *testing.T, s *Sheet) {
 		for seed := range uint64(8) {
 			p := readPaper(t, s.BlankFile(), seed)
