@@ -40,6 +40,7 @@ mkdir -p "$share"/{bash-completion/completions,zsh/site-functions,fish/vendor_co
 scripts/man.sh "$work/fence" "$share/man/man1"
 cp LICENSE "$share/doc/fence/"
 cp -r --no-preserve=mode docs "$share/doc/fence/" # messages and help texts name its pages
+cp --parents --no-preserve=mode data/*.md data/*/README.md "$share/doc/fence/" # the manual links to them
 
 # modules MODULE PROGRAM: the path and the folder of each module of others that is in a program.
 modules() {
