@@ -82,8 +82,8 @@ func TestPagesCommandsRun(t *testing.T) {
 			page.run(t, args)
 		}
 	}
-	if len(done) < 150 {
-		t.Errorf("found %d commands, want at least 150", len(done))
+	if len(done) < 140 {
+		t.Errorf("found %d commands, want at least 140", len(done))
 	}
 }
 

@@ -148,7 +148,7 @@ func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 		"--pauses calm.csv --recorded 1h": "No recorded pause is long enough to lose the lease of 15 s. " +
 			"But the recording covers only 60 min, and may have missed rare faults. " +
 			"The lease could still be lost as often as 26,000 times a year. " +
-			"The recording cannot say whether the lease holds",
+			"The recording is too short to show whether the lease holds",
 		"--outages slow.csv": "The recording cannot show whether the lease of 15 s holds. " +
 			"The lease survives every counted fault, but the recording may be incomplete. " +
 			"The recording cannot say whether the lease holds. No recorded fault would have ended the lease, " +

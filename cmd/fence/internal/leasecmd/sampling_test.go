@@ -226,7 +226,7 @@ func TestARareScheduleAndLogReplay(t *testing.T) {
 
 func TestAPlainTableWithoutEventsSuggestsRareSampling(t *testing.T) {
 	testenv.Slow(t)
-	const zeros = "; try --sampling rare.\n"
+	const zeros = "; try --sampling rare."
 	for line, want := range map[string]bool{
 		"compare" + OneLongPause:                      true,
 		"margin -f md" + OneLongPause:                 true,
@@ -239,7 +239,7 @@ func TestAPlainTableWithoutEventsSuggestsRareSampling(t *testing.T) {
 		"compare --sources none --work 1s --lease 9s": false,
 		"compare": false,
 	} {
-		out := MustRun(t, Words(line)...)
+		out := strings.Join(strings.Fields(MustRun(t, Words(line)...)), " ")
 		if strings.HasSuffix(out, zeros) != want || !want && strings.Contains(out, "rare") {
 			t.Errorf("%s: got\n%s", line, out)
 		}

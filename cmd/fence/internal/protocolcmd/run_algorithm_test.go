@@ -75,7 +75,7 @@ func TestAlgorithmCommands(t *testing.T) {
 		{"run consensus/forgetful --set story=failover", 1, "C gets token 2 after token 3"},
 		{"run coordination/fenced-lease", 0, "no seat is sold twice: OK"},
 		{"costs termination -n 2,4 --runs 5", 0,
-			"0 in every run: announcements while a process is active"},
+			"0 in every run:\n- announcements while a process is active"},
 		{"costs mutex -n 2,4 --runs 2 -o costs.png", 0, ""},
 		{"costs mutex -n 2,4 --runs 2 -f svg", 0, "2 runs. Every run uses load = 1.0"},
 		{"costs mutex --algorithms bakery -n 2,4 --runs 2 -o bakery.png", 0, ""},

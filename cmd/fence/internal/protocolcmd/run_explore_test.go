@@ -191,7 +191,7 @@ func TestExploreInterrupted(t *testing.T) {
 	if !strings.HasPrefix(r.Errors, "fence: interrupted after ") || !strings.HasSuffix(r.Errors,
 		" states; the verdicts below cover only the states explored so far\n") ||
 		!strings.Contains(r.Out, "A1 -> A2  Unknown  interrupted; it held at the end of") || !strings.Contains(r.Out,
-		" moves; interrupted\n") {
+		" moves. Interrupted.\n") {
 		t.Errorf("got %s and\n%s", r.Errors, r.Out)
 	}
 	for _, to := range []string{"x.csv", "x.svg"} {
