@@ -189,7 +189,7 @@ latency:
 
 # The build comes first. Otherwise the tests that call go would compile the same packages at once.
 unit:
-	go build -o /dev/null ./cmd/fence
+	go build -ldflags=-s -o /dev/null ./cmd/fence
 	@go test $(SUITE_FLAGS) -short -timeout 30m $(call except,$(HEAVY))
 
 # Steps of lint.

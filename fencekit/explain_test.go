@@ -217,6 +217,7 @@ func TestEveryAttemptCanBeTold(t *testing.T) {
 
 // With early release a write may arrive after its hold is over: it is told all the same.
 func TestExplainTellsWritesThatArriveLate(t *testing.T) {
+	testenv.Slow(t)
 	p := lease.Default()
 	p.EarlyRelease, p.Writes, p.Margin = true, 3, 1500*time.Millisecond
 	p.Wire = dist.Must(dist.Uniform(time.Second, 2*time.Second))

@@ -161,6 +161,7 @@ func TestATableThatCutsKeepsItsCellsAndCaption(t *testing.T) {
 }
 
 func TestEveryExperimentFinishes(t *testing.T) {
+	testenv.Slow(t)
 	margins := []time.Duration{0, time.Second}
 	for name, run := range map[string]func(context.Context, Experiment) (frame.Frame, error){
 		"compare": Compare, "sources": Sources, "failover": Failover, "control": Control, "trials": Trials,

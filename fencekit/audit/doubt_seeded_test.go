@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"fence/fencekit/audit"
+	"fence/internal/testenv"
 )
 
 // A drawnTurn is a hold of a random run. Its times are in ms.
@@ -83,6 +84,7 @@ func joinFiles(files []string) string {
 // More doubt can only take away what is proved: a verdict stays as it is, or becomes Unknown. The rules make
 // one exception: a release within the doubt is a handover, so mutual exclusion may become OK in a log with releases.
 func TestMoreSkewProvesNoMore(t *testing.T) {
+	testenv.Slow(t)
 	for name, draw := range map[string]func(*rand.Rand) string{
 		"timelines": drawTimeline,
 		"workers":   func(r *rand.Rand) string { return joinFiles(drawFiles(r)) },

@@ -90,6 +90,7 @@ func TestEveryOrder(t *testing.T) {
 
 // With restarts, every policy and uneven delays: all transactions commit, and every declaration and victim can be judged.
 func TestCrowdedRuns(t *testing.T) {
+	testenv.Slow(t)
 	seeds := 8
 	if long {
 		seeds = 1000

@@ -131,6 +131,7 @@ func TestGoldenDraws(t *testing.T) {
 }
 
 func TestMoments(t *testing.T) {
+	testenv.Slow(t)
 	const ms = 1e6
 	table := []struct {
 		text           string

@@ -159,6 +159,7 @@ func asRegisters(h *History) (text string) {
 }
 
 func TestVerdictsAgainstTheDefinitions(t *testing.T) {
+	testenv.Slow(t)
 	classes := map[[3]bool]bool{}
 	for seed := range uint64(1200) {
 		text := randomHistory(seed)

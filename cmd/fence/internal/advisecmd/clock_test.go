@@ -9,9 +9,11 @@ import (
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
 	"fence/cmd/fence/internal/rootcmd"
+	"fence/internal/testenv"
 )
 
 func TestClockCommands(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "syslog", "Mar  1 10:00:00 db chronyd[9]: System clock wrong by 1.500000 seconds\nSystem clock wrong by 1.\n")
 	WriteFile(t, "ntp.log", " 1 Mar 10:00:00 ntpd[9]: 0.0.0.0 c61c 0c clock_step -7.500000 s\n"+

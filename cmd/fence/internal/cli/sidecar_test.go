@@ -13,11 +13,13 @@ import (
 	"fence/fencekit/claims"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/testenv"
 )
 
 // A file of results and the file beside it read back as the frame that the library gives, with its caption, kinds, units,
 // meanings and methods.
 func TestResultsReadBackAsTheFrameThatTheyWere(t *testing.T) {
+	testenv.Slow(t)
 	ctx := context.Background()
 	e := fencekit.New()
 	e.Trials = 5

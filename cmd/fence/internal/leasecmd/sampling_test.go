@@ -99,6 +99,7 @@ func TestARecordingIsNoAllClear(t *testing.T) {
 }
 
 func TestRareMarginNamesTheFirstThatIsRarerThanYearly(t *testing.T) {
+	testenv.Slow(t)
 	const line = "margin --sampling rare --trials 4000 --lease 10s --work uniform(0.05,0.99) --pause-p 0.3 " +
 		"--think 0s --horizon 30s --pause lognormal(100ms,0.8) --wire lognormal(20ms,0.9) " +
 		"--sources pauses+delay --margins 6s,0s,4s,2s"

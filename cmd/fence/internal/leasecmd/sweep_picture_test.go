@@ -4,9 +4,11 @@ import (
 	"testing"
 
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 func TestPicturesOfExperimentsStateTheirFindings(t *testing.T) {
+	testenv.Slow(t)
 	CheckPictures(t, map[string][]string{
 		"compare --trials 150": {"Only fencing stops all the damage",
 			"586 of these writes destroy"},

@@ -9,6 +9,7 @@ import (
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
 	"fence/internal/golden"
+	"fence/internal/testenv"
 )
 
 // What is said besides the table of a log: what was assumed, whose clock is wrong, and the way that messages took.
@@ -97,6 +98,7 @@ func TestStampsAreShownByClock(t *testing.T) {
 
 // Tables that people read end at so many pairs, and say so; data are whole.
 func TestConcurrentPairsAreWholeAsData(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	const each = 120
 	var b strings.Builder

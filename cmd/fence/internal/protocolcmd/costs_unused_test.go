@@ -6,9 +6,11 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 func TestSweepsWarnOnceAndOnlyAboutWhatRuns(t *testing.T) {
+	testenv.Slow(t)
 	const costs, grid = "costs locks --algorithms plain -n 2,3 --runs 2 --set renew=3s ", "grid --trials 2 "
 	for args, want := range map[string]string{
 		costs + "--set lose-p=0.1 --set lose-p=0.5":                 "warning: lose-p had no effect: it needs lose",

@@ -15,6 +15,7 @@ import (
 
 // An exit code of 1 never comes without a word: what the output does not show is said, a line each.
 func TestWhatIsFoundIsSaid(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "mine.yaml", LossyScenario)
 	WriteFile(t, "rumour.yaml", rumour)

@@ -169,6 +169,7 @@ func TestRunsScript(t *testing.T) {
 
 // What must be refused is: with exit code 2, words that name field, value and relation, and no file written.
 func TestScenarioCommandsBadInput(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "bad.yaml", "nodes: [P1]\nprocesses:\n  P1:\n    - {locl: A}\n    - {local: B, after: soon}\n")
 	WriteFile(t, "empty.yaml", "")

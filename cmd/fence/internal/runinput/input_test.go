@@ -147,6 +147,7 @@ func TestEveryCommandAgainstEveryFormat(t *testing.T) {
 }
 
 func TestSeveralTimelinesAndRemarks(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "two.md", strings.Repeat("```timeline\n"+twoMessages+"```\n", 2))
 	WriteFile(t, "late.csv", "time,actor,event,msg\n23:59:59,A,send,m\n00:00:01,B,recv,m\n00:00:02,B,commit,\n")
@@ -173,6 +174,7 @@ func TestSeveralTimelinesAndRemarks(t *testing.T) {
 }
 
 func TestFilesThatWereTakenForOthers(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	const mapped = "audit --map time=at,actor=who,event=did,token=n --words got=grant,put=applied"
 	const rows = "9:00:01,x,got,1,NOTE\n9:00:02,y,got,2,NOTE\n9:00:03,y,put,2,NOTE\n9:00:04,x,PUT,1,NOTE\n"

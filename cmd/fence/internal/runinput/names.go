@@ -42,8 +42,8 @@ func FindFamily(name string) (*protocol.Family, error) {
 	return nil, fmt.Errorf("unknown family %q; must be one of %s", name, strings.Join(names, ", "))
 }
 
-// algorithmsNamed returns FAMILY/ALGORITHM for each family that has an algorithm of that name.
-func algorithmsNamed(name string) (full []string) {
+// AlgorithmsNamed returns FAMILY/ALGORITHM for each family that has an algorithm of that name.
+func AlgorithmsNamed(name string) (full []string) {
 	for _, f := range families.All {
 		if a, err := f.Algorithm(name); err == nil {
 			full = append(full, f.Name+"/"+a.Name)
@@ -58,7 +58,7 @@ func WithFamily(name string) string {
 	if strings.Contains(name, "/") || families.Named(name) != nil || slices.Contains(scenario.Shipped(), name) {
 		return name
 	}
-	full := algorithmsNamed(name)
+	full := AlgorithmsNamed(name)
 	if _, missing := os.Stat(name); missing == nil || len(full) != 1 {
 		return name
 	}
@@ -67,7 +67,7 @@ func WithFamily(name string) string {
 
 // unknownName returns the error for an argument that names no file, scenario or algorithm.
 func (in *Input) unknownName(name string) error {
-	if full := algorithmsNamed(name); len(full) > 1 {
+	if full := AlgorithmsNamed(name); len(full) > 1 {
 		return fmt.Errorf("%q is an algorithm of several families; name one of them: %s", name,
 			textutil.Join(full, "or"))
 	}
@@ -96,7 +96,7 @@ func (in *Input) shipped(name string) (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(text)), nil
 	}
 	family, algorithm, hasSlash := strings.Cut(name, "/")
-	isPath := strings.Contains(name, ".") || in.readsLogs && algorithmsNamed(algorithm) == nil
+	isPath := strings.Contains(name, ".") || in.readsLogs && AlgorithmsNamed(algorithm) == nil
 	if hasSlash && !isPath {
 		_, err := FindFamily(family)
 		return nil, fmt.Errorf("%s: there is no such file, and %w", name, err)

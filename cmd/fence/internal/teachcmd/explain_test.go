@@ -6,9 +6,11 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 func TestALessonIsPrintedEditedAndSolved(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	file := Fence(Words("explain mutex/ricart-agrawala --print")...).Out
 	WriteFile(t, "mine.yaml", file)

@@ -10,6 +10,7 @@ import (
 )
 
 func TestFilesAsStudentsSaveThem(t *testing.T) {
+	testenv.Slow(t)
 	replace := func(pattern, by string) func(string) string {
 		return func(text string) string {
 			head, answers, _ := strings.Cut(text, "answers:\n")
