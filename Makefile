@@ -147,7 +147,7 @@ container-test:
 	scripts/container-test.sh
 
 # Runs the tests of module live at full size under the race detector, then twenty schedules on four pairs of servers,
-# then the drills of docs/reference/validation.md.
+# then the drills of data/live/README.md.
 live-long:
 	scripts/needs.sh $(LIVE_NEEDS) gcc node npm etcdctl
 	cd live && FENCE_LONG=1 $(GOTEST) -race -timeout 60m ./...
