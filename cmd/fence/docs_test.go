@@ -45,8 +45,7 @@ func TestManualStaysWithinItsSize(t *testing.T) {
 	}
 }
 
-// What is said to hold the rows of testdata/systems.md exists: every test, and at least one claim for
-// every pattern.
+// Every test that is cited for a row of testdata/systems.md exists, and every cited pattern matches a claim.
 func TestSystemsAreHeldByWhatIsNamed(t *testing.T) {
 	t.Chdir("../..")
 	text, err := os.ReadFile("cmd/fence/testdata/systems.txt")

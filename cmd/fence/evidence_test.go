@@ -24,7 +24,7 @@ type evidence struct {
 	phrases []string
 }
 
-// Every command of testdata/systems.md shows what stands beside it.
+// The output of every command in testdata/systems.md supports the statement in its row.
 func TestSystemsShowTheirClaims(t *testing.T) {
 	testenv.Slow(t)
 	scratch := t.TempDir()
