@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -79,17 +78,8 @@ func (e *Experiment) caption(err error) string {
 	return text + "Complete rows are based on " + e.describeWith("with")
 }
 
-// some lists the first few of many. Names with commas stand between semicolons.
-func some(names []string) string {
-	between := ", "
-	if slices.ContainsFunc(names, func(name string) bool { return strings.Contains(name, ", ") }) {
-		between = "; "
-	}
-	if len(names) > 4 {
-		return fmt.Sprintf("%s and %s more", strings.Join(names[:3], between), grouped(len(names)-3))
-	}
-	return strings.Join(names, between)
-}
+// some lists the first few names, and counts the rest.
+func some(names []string) string { return textutil.Few(names, 3, "") }
 
 // changes names the parameters that differ from the published ones, "" when none does.
 func (e *Experiment) changes() string {
