@@ -69,6 +69,19 @@ const (
 	HiddenKey  = "not shown"
 )
 
+// factSentences replaces "Label: value." with a sentence where that form reads badly. The values cannot change, because
+// lesson files compare them.
+var factSentences = map[[2]string]string{
+	{"Announcement", "after the end"}: "Termination is announced after the end of all work.",
+	{"Announcement", "too early"}:     "Termination is announced too early.",
+	{"Announcement", "none"}:          "Termination is not announced.",
+}
+
+// FactText formats a fact for display, given its capitalised name and its value.
+func FactText(name, value string) string {
+	return cmp.Or(factSentences[[2]string{name, value}], Fact(name)+": "+value+".")
+}
+
 // Fact returns the label of a fact in a lesson's outcome, given its capitalised name.
 func Fact(name string) string {
 	if process, ok := strings.CutSuffix(name, AppliesSuffix); ok {

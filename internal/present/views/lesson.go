@@ -73,7 +73,7 @@ func LessonGiven(s *lesson.Solution) []string {
 
 // LessonResults tells the outcome, the rules and the cost.
 func LessonResults(s *lesson.Solution) []string {
-	lines := sliceutil.Map(s.Outcome, factText)
+	lines := sliceutil.Map(s.Outcome, func(f protocol.Fact) string { return label.FactText(f.Name, f.Value) })
 	var kept []string
 	lastReason := ""
 	for _, v := range s.Rules {
@@ -107,21 +107,6 @@ func LessonResults(s *lesson.Solution) []string {
 		lines = append(lines, s.Cost)
 	}
 	return append(lines, s.Remarks...)
-}
-
-// announcements has a sentence for each value of the termination family's fact "Announcement".
-var announcements = map[string]string{
-	"after the end": "Termination is announced after the end of all work.",
-	"too early":     "Termination is announced too early.",
-	"none":          "Termination is not announced.",
-}
-
-// factText formats a fact for display. The value itself cannot change, because lesson files compare it.
-func factText(f protocol.Fact) string {
-	if text, ok := announcements[f.Value]; ok && f.Name == "Announcement" {
-		return text
-	}
-	return label.Fact(f.Name) + ": " + f.Value + "."
 }
 
 // InitialStates lists what the lanes of a diagram start with. It is empty if they have no notes.
