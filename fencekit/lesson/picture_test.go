@@ -8,6 +8,7 @@ import (
 
 	"fence/fencekit/families"
 	"fence/fencekit/lesson"
+	"fence/fencekit/protocol"
 	"fence/fencekit/steps"
 	"fence/internal/sliceutil"
 )
@@ -104,6 +105,20 @@ func TestAMessageIsHiddenByItsSentence(t *testing.T) {
 		got := sliceutil.Count(s.Diagram.Messages, func(m steps.Message) bool { return m.Words == "request 7" })
 		if got != want {
 			t.Errorf("%s: got %d requests, want %d in\n%s", entry, got, want, s.Diagram)
+		}
+	}
+}
+
+func TestAnExpectedFactCanBeHidden(t *testing.T) {
+	const text = ricart + "steps: [P1 asks at 7]\nexpect: {order of entry: P1}\n"
+	isOrder := func(f protocol.Fact) bool { return f.Name == "Order of entry" }
+	for hide, want := range map[string]bool{"": true, "hide: [order of entry]\n": false} {
+		s, err := solve(text + hide)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := slices.ContainsFunc(s.Outcome, isOrder); got != want || s.Unexpected != nil {
+			t.Errorf("%q: shown = %v, want %v; unexpected: %q", hide, got, want, s.Unexpected)
 		}
 	}
 }
