@@ -77,13 +77,28 @@ func Tell(l *trace.Log, margin time.Duration) (*Story, error) {
 // Log returns the log that the story is of.
 func (s *Story) Log() *trace.Log { return s.log }
 
-// Worst returns at most n cases, the worst first: those that lost data, then those with the most kinds of findings.
+// Worst returns at most n cases, the worst first: those that lost data, then those with the most kinds of findings. If
+// all findings are violations of a family's rules, the order of those rules decides first.
 func (s *Story) Worst(n int) []Case {
 	lost := func(c Case) int64 {
 		return arith.One[int64](slices.ContainsFunc([]counter{workDestroyed, newerOverwritten, lostUpdates, ackedLost},
 			func(k counter) bool { return slices.Contains(c.Counters, leaseMeanings[k].name) }))
 	}
+	byRule := !slices.ContainsFunc(s.Cases, func(c Case) bool { return s.firstRule(c) < 0 })
 	return first(slices.SortedStableFunc(slices.Values(s.Cases), func(a, b Case) int {
+		if byRule && s.firstRule(a) != s.firstRule(b) {
+			return cmp.Compare(s.firstRule(a), s.firstRule(b))
+		}
 		return cmp.Or(cmp.Compare(lost(b), lost(a)), cmp.Compare(len(b.Counters), len(a.Counters)))
 	}), max(n, 0))
+}
+
+// firstRule returns the index of the first verdict that a case violates; a family lists its main safety rule first.
+// The result is -1 if the case has a finding of a counter, because the report does not link counters to rules.
+func (s *Story) firstRule(c Case) int {
+	lowest := len(s.Report.Verdicts)
+	for _, name := range c.Counters {
+		lowest = min(lowest, slices.IndexFunc(s.Report.Verdicts, func(v Verdict) bool { return v.Property == name }))
+	}
+	return lowest
 }

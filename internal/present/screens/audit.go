@@ -33,7 +33,8 @@ func Audit(name, command string, s *audit.Story) *document.Brief {
 	fitAudit(b, func(r auditRoom) []document.Block {
 		if len(s.Cases) == 0 {
 			summary := sliceutil.Where(s.Summary, func(text string) bool { return !slices.Contains(s.Doubts, text) })
-			return []document.Block{document.Glossary(summary...), marginEffect(s), auditLimits(s, r.doubts)}
+			return []document.Block{document.Glossary(summary...), marginEffect(s), auditLimits(s, r.doubts),
+				document.Sentences(views.FamilyHints(l)...)}
 		}
 		return []document.Block{stepLines(s, r.steps), marginEffect(s), remedies(summary.Advice, r.remedies),
 			auditLimits(s, r.doubts)}
@@ -167,6 +168,9 @@ func auditLimits(s *audit.Story, limit int) document.Prose {
 	_, detail := views.AuditAnswer(s)
 	doubts := sliceutil.Where(sliceutil.Distinct(slices.Concat(summary.Doubts, unlessSentences(s))),
 		func(doubt string) bool { return doubt != detail })
+	if views.HasRuleFinding(&s.Report) {
+		doubts = append(doubts, views.OnlyFirstViolation)
+	}
 	return slices.Concat(verdictLines(s.Report.Verdicts, limit), document.Sentences(doubts...),
 		clauseLines("Ignored events:", ignored, limit), clauseLines("Assumed:", assumed, always+limit))
 }

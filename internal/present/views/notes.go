@@ -29,11 +29,24 @@ func AuditNotes(l *trace.Log, r *audit.Report) []string {
 			places(l, x.Count, x.First), x.Sentence))
 	}
 	notes = append(notes, uncheckedNotes(r)...)
+	if HasRuleFinding(r) {
+		notes = append(notes, OnlyFirstViolation)
+	}
 	if Unjudged(l, r) && slices.ContainsFunc(l.Events, hasMessage) {
 		notes = append(notes, "this log has messages but no lease events, and names no family. The command "+
 			WhatCausalityDoes+". To check the order of deliveries, "+nameFamily("causal"))
 	}
 	return notes
+}
+
+// OnlyFirstViolation warns that a log may have more violations than findings. See [HasRuleFinding].
+const OnlyFirstViolation = "A rule reports only its first violation, so the log may have more."
+
+// HasRuleFinding reports whether a finding comes from a rule's verdict. Unlike a counter, that stops at one violation.
+func HasRuleFinding(r *audit.Report) bool {
+	return slices.ContainsFunc(r.Verdicts, func(v audit.Verdict) bool {
+		return slices.ContainsFunc(r.Findings, func(f audit.Finding) bool { return f.Counter == v.Property })
+	})
 }
 
 // nameFamily tells the user to name a log's family. The syntax depends on the format, so it refers to the help.
