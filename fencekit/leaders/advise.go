@@ -60,6 +60,10 @@ func (q inquiry) adviseOnFault(fault string) {
 		if len(q.Changes) > 1 {
 			what += " around " + q.When(q.a.lostAt())
 		}
+		if section := q.timing.guessSection(); section > 0 {
+			flags += " --section " + textutil.Duration(section)
+			guessed = append(guessed, "--section")
+		}
 		value = textutil.Duration(roundUp(q.fault))
 		next := "For settings that survive it"
 		if q.condition != "" {
@@ -178,6 +182,17 @@ func (g timing) flags() (flags string, guessed []string, ok bool) {
 		flags += " --retry " + textutil.Duration(l.Retry)
 	}
 	return flags, guessed, l.Validate() == nil
+}
+
+// guessSection returns a length of job that fits the lease, or 0 if the preset's example job fits. For a single fault,
+// fence advise requires --section if that example is too long.
+func (g timing) guessSection() time.Duration {
+	l := presetLease(g.preset)
+	l.Lasts = cmp.Or(g.lease, l.Lasts)
+	if !l.LimitsWork() || l.Section < cmp.Or(l.MaxSection, l.Lasts) {
+		return 0
+	}
+	return l.Lasts / 2
 }
 
 // scaled returns d × to / from, rounded down to a value that is easy to read.

@@ -26,7 +26,7 @@ func TestTheSuggestedAdviseCommandRuns(t *testing.T) {
 		"2026-03-02T10:00:00.400Z freed the lock\n")
 	const paused = "acquires: got the lock\nloses: lost the lock\nstalls:\n  holder silent: blocked for {took}\n"
 	const slow = "acquires: got the lock until {until}\nreleases: freed the lock\n"
-	presets, leases := []string{"", "dynamodb"}, []string{"500ms", "1.9s", "10s", "10.5s"}
+	presets, leases := []string{"", "dynamodb", "shedlock"}, []string{"500ms", "1.9s", "10s", "10.5s"}
 	if testing.Short() {
 		presets, leases = []string{""}, []string{"10s"}
 	} else if testenv.Long() {
