@@ -105,16 +105,32 @@ func (r Run) transactionNames(end int) (names map[string]string, note string) {
 	}
 	turns, retry := "", ""
 	for _, e := range r.Log.Events[:min(end+1, len(r.Log.Events))] {
-		var number, attempt int
-		_, _ = fmt.Sscanf(e.First("txn"), "T%dr%d", &number, &attempt) // a part that is missing stays 0
-		if number > clients {
+		if number, _ := attemptOf(e); number > clients {
 			names, turns = nil, fmt.Sprintf("P1 runs T1, T%d and so on.", clients+1)
 		}
-		if attempt == 1 && retry == "" {
-			retry = fmt.Sprintf("T%dr1 is the first retry of T%[1]d.", number)
+		if retry == "" {
+			retry = RetryNote(e)
 		}
 	}
 	return names, textutil.Sentences(turns, retry)
+}
+
+// attemptOf parses an event's transaction name: T7r2 gives 7 and 2. A missing part is 0.
+func attemptOf(e trace.Event) (number, retry int) {
+	_, _ = fmt.Sscanf(e.First("txn"), "T%dr%d", &number, &retry)
+	return number, retry
+}
+
+// RetryNote explains the name of an event's transaction if that is a retry, such as T7r2. Otherwise it returns "".
+func RetryNote(e trace.Event) string {
+	switch number, retry := attemptOf(e); retry {
+	case 0:
+		return ""
+	case 1:
+		return fmt.Sprintf("T%dr1 is the first retry of T%[1]d.", number)
+	default:
+		return fmt.Sprintf("T%dr%d is retry number %[2]d of T%[1]d.", number, retry)
+	}
 }
 
 var word = regexp.MustCompile(`\w+`)

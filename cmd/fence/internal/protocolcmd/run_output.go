@@ -22,6 +22,7 @@ import (
 	"fence/fencekit/steps"
 	"fence/fencekit/trace"
 	"fence/internal/display"
+	"fence/internal/episode"
 	"fence/internal/label"
 	"fence/internal/present/document"
 	"fence/internal/present/screens"
@@ -157,10 +158,25 @@ func runVerdicts(run *runinput.Run) screens.Verdicts {
 	return v
 }
 
+// retryNote explains a name such as T1r1 if the first violation involves a retried transaction, or returns "".
+// The brief form may have no space to describe the later violations.
+func retryNote(run *runinput.Run) string {
+	i := slices.IndexFunc(run.Expected, func(x scenario.Expected) bool { return x.Verdict.Outcome == audit.Violated })
+	if i < 0 {
+		return ""
+	}
+	for _, seq := range run.Expected[i].Verdict.Witness {
+		if note := episode.RetryNote(run.Log.Events[seq]); note != "" {
+			return note
+		}
+	}
+	return ""
+}
+
 // brief returns the brief form of a run.
 func (r *runner) brief(h *causalview.Log, run *runinput.Run) *document.Brief {
 	s := screens.Run{Verdicts: runVerdicts(run), Excuses: run.Excuses, Measures: run.Measures,
-		Notes: slices.Concat(run.Summary, []string{r.twiceSentence}), Events: len(run.Log.Events)}
+		Notes: slices.Concat(run.Summary, []string{retryNote(run), r.twiceSentence}), Events: len(run.Log.Events)}
 	const listLines = 3 // a summary of locks lists knobs, totals and counters before its warnings
 	if run.Log.IsLease() && len(run.Summary) >= listLines {
 		if report, err := audit.Lease(run.Log); err == nil {
