@@ -73,7 +73,8 @@ func (o Costs) Figure(f frame.Frame) (*Figure, error) {
 		t.fail("measure %q: no row has it; there is nothing to draw; %s", o.Measure, strings.Join(missing, "; "))
 		return nil, t.err()
 	}
-	notes := append(missing, sliceutil.Where(strings.Split(o.Note, "\n"), func(s string) bool { return s != "" })...)
+	notes := sliceutil.Map(missing, func(note string) string { return note + "." })
+	notes = append(notes, sliceutil.Where(strings.Split(o.Note, "\n"), func(s string) bool { return s != "" })...)
 	var body chartBody
 	switch {
 	case o.X == "":

@@ -146,7 +146,9 @@ func (t costTable) answer() (answer, detail string) {
 	}
 	if len(names) == len(sound) {
 		for k, i := range sound {
-			names[k] += " (" + strings.TrimSpace(t.Plain(t.measure.Name, i)+" "+t.unit()) + ")"
+			if t.isMeasured(i) {
+				names[k] += " (" + strings.TrimSpace(t.Plain(t.measure.Name, i)+" "+t.unit()) + ")"
+			}
 		}
 	}
 	promise := conjugate("guarantee", len(names) > 1) + " every rule"

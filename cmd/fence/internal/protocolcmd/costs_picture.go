@@ -93,7 +93,7 @@ func (p costPicture) figure(rows frame.Frame) (*plots.Figure, error) {
 	if overKnob {
 		chart.XLabel = textutil.Capitalize(q.Axis)
 	}
-	notes := []string{p.setting(varied)}
+	notes := []string{p.setting(varied) + "."}
 	if chart.Measure == q.Measure {
 		chart.YLabel, chart.LogY = textutil.Capitalize(q.Label), q.Log
 		if q.Knob == "" && varied == nil || overKnob {
@@ -102,12 +102,12 @@ func (p costPicture) figure(rows frame.Frame) (*plots.Figure, error) {
 	}
 	for _, m := range p.family.Measures {
 		if m.Name == chart.Measure && m.Name != q.Measure { // some have their unit only here
-			notes = append(notes, textutil.Capitalize(v.Label(m.Name))+": "+m.Meaning)
+			notes = append(notes, textutil.Capitalize(v.Label(m.Name))+": "+m.Meaning+".")
 		}
 	}
 	notes = append(notes, p.unsafe())
 	if p.leftOut != nil {
-		notes = append(notes, "Algorithms that are broken on purpose were not run: "+strings.Join(p.leftOut, ", "))
+		notes = append(notes, "Algorithms that are broken on purpose were not run: "+strings.Join(p.leftOut, ", ")+".")
 	}
 	chart.Note = strings.Join(notes, "\n")
 	figure, err := views.ForPaper(chart.Figure(rows))
@@ -120,7 +120,7 @@ func (p costPicture) figure(rows frame.Frame) (*plots.Figure, error) {
 }
 
 func (p costPicture) sampleSize() string {
-	return "Each value is based on " + textutil.Count(p.options.Runs, "run")
+	return "Each setting has " + textutil.Count(p.options.Runs, "simulated run")
 }
 
 // setting says what is the same for all points. Algorithms that are cheap under full load may be dear without.
@@ -153,5 +153,5 @@ func (p costPicture) unsafe() string {
 	if names == nil {
 		return ""
 	}
-	return fmt.Sprintf("The rule %q can be violated by %s", rule, textutil.Join(names, "and"))
+	return fmt.Sprintf("The rule %q can be violated by %s.", rule, textutil.Join(names, "and"))
 }

@@ -33,7 +33,7 @@ func TestEachChartOfCostsHasItsQuestionAndEveryAlgorithm(t *testing.T) {
 				t.Errorf("%s: want the question and %q in\n%s", f.Name, want, texts)
 			}
 		}
-		said := strings.FieldsFunc(texts, func(r rune) bool { return strings.ContainsRune(" ,:“”\n", r) })
+		said := strings.FieldsFunc(texts, func(r rune) bool { return strings.ContainsRune(" ,.:“”\n", r) })
 		for _, name := range f.AlgorithmNames() {
 			if !slices.Contains(said, name) {
 				t.Errorf("%s: %s is missing from\n%s", f.Name, name, texts)
