@@ -1,10 +1,11 @@
 package trace
 
 import (
-	"bytes"
 	"math"
 	"slices"
 	"time"
+
+	"fence/internal/fencescope"
 )
 
 // forever is the end of what has none.
@@ -24,14 +25,14 @@ type teller struct {
 	checks map[string]int  // the newest check of a write
 	sends  map[string]int  // the newest send of a write
 
-	highest  map[[2]string]int64 // the highest token that a resource has seen for an object
-	onWrites bool                // reads do not raise it
+	fences       map[[2]string]fenceState // by resource and object
+	fencesReadOf func(client string) bool
 }
 
 func newTeller(l *Log) *teller {
 	return &teller{Story: &Story{}, ledger: NewLedger(), ends: HoldEnds(l), closes: map[int][]party{}, holds: map[party]int{},
-		open: map[party]int{}, checks: map[string]int{}, sends: map[string]int{}, highest: map[[2]string]int64{},
-		onWrites: bytes.Contains(l.Header.Params, []byte(`"fence":"writes"`))}
+		open: map[party]int{}, checks: map[string]int{}, sends: map[string]int{}, fences: map[[2]string]fenceState{},
+		fencesReadOf: fencescope.Reads(l.Header.Params)}
 }
 
 // event takes the next event, which has the index i.
@@ -58,9 +59,11 @@ func (t *teller) event(i int, e Event) {
 	case KindApplied, KindRefused:
 		t.write(e)
 	case KindRead, KindFenceRaised:
-		if e.Kind != KindRead || !t.onWrites {
+		if e.Kind != KindRead || t.fencesReadOf(e.First("by")) {
 			t.see(e)
 		}
+	case KindFenceUndone:
+		t.undoFence(e)
 	}
 }
 
@@ -165,18 +168,35 @@ func (t *teller) write(e Event) {
 		t.Sends[n].ArrivalSeq, w.SendSeq = e.Seq, t.Sends[n].Seq
 	}
 	if w.Fate == Refused {
-		w.Highest = t.highest[[2]string{w.Actor, w.Object}]
+		w.Highest = t.fences[[2]string{w.Actor, w.Object}].highest
 	} else {
 		t.see(e)
 	}
 	t.Arrivals = append(t.Arrivals, w)
 }
 
+// fenceState holds the highest token that a resource has seen for an object, and the highest before that.
+type fenceState struct {
+	highest, previous int64
+	isUndone          bool // the next token replaces highest, even if it is lower
+}
+
 // see raises the highest token of a resource.
 func (t *teller) see(e Event) {
 	object := [2]string{e.Actor, e.First("obj")}
 	token, _ := e.number("token")
-	t.highest[object] = max(t.highest[object], token)
+	if f := t.fences[object]; f.isUndone {
+		t.fences[object] = fenceState{highest: token}
+	} else if token > f.highest {
+		t.fences[object] = fenceState{highest: token, previous: f.highest}
+	}
+}
+
+// undoFence forgets the highest token of a resource. The log does not say how much is forgotten. If the resource
+// refuses a write before it accepts another token, it still has a fence, so it must have rolled back to an earlier one.
+func (t *teller) undoFence(e Event) {
+	object := [2]string{e.Actor, e.First("obj")}
+	t.fences[object] = fenceState{highest: t.fences[object].previous, isUndone: true}
 }
 
 // finish completes the story, and cuts at the playhead what goes on there.
