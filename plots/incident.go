@@ -83,8 +83,8 @@ func caseOf(l *trace.Log, s *audit.Story, number int) audit.Case {
 	case s.Report.Unless != "":
 		c.Headline = "The audit has no finding, unless " + s.Report.Unless + "."
 	case near != nil:
-		c.Headline = fmt.Sprintf("Closest call: %s more at %s, and %s's write would have arrived after %s's newer one.",
-			scene.Briefly(near.Delay), l.When(near.At), l.Events[near.Event].First("by"),
+		c.Headline = fmt.Sprintf("Closest call: at %s, %s's write arrived only %s before %s's newer write.",
+			l.When(near.At), l.Events[near.Event].First("by"), scene.Briefly(near.Delay),
 			l.Events[near.Victim].First("by"))
 		c.Steps = []audit.Step{{Event: near.Event, Counters: []string{"closest call"}}, {Event: near.Victim}}
 	case !slices.ContainsFunc(s.Report.Verdicts, func(v audit.Verdict) bool { return v.Outcome == audit.OK }):

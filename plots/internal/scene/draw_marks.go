@@ -18,6 +18,11 @@ func (d *sceneDrawer) drawStairs() {
 		line := canvas.LineStyle(s.style, 0.85*d.p.Line)
 		var points []vg.Point
 		for i, step := range s.steps {
+			if step.isGap {
+				d.strokeStair(line, points)
+				points = nil
+				continue
+			}
 			from, to := d.x(step.at), d.end
 			if i+1 < len(s.steps) {
 				to = d.x(s.steps[i+1].at)
@@ -33,11 +38,15 @@ func (d *sceneDrawer) drawStairs() {
 			points = append(points, vg.Point{X: from, Y: y}, vg.Point{X: to, Y: y})
 			d.labels.Cover(canvas.Rect(from, y-line.Width/2, to, y+line.Width/2), chart.MarkCost)
 		}
-		for len(points) > 1 {
-			n := min(2*batch, len(points))
-			d.c.StrokeLines(line, points[:n])
-			points = points[n-1:]
-		}
+		d.strokeStair(line, points)
+	}
+}
+
+func (d *sceneDrawer) strokeStair(line draw.LineStyle, points []vg.Point) {
+	for len(points) > 1 {
+		n := min(2*batch, len(points))
+		d.c.StrokeLines(line, points[:n])
+		points = points[n-1:]
 	}
 }
 

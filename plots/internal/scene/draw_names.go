@@ -233,9 +233,10 @@ func (d *sceneDrawer) label(s *subject, a *anchor, b block, r reach) bool {
 	var spots []chart.Spot
 	switch s.how {
 	case overHighlight:
-		spots = d.spotsOverHighlight(mark, b.size, r)
+		spots = slices.DeleteFunc(d.spotsOverHighlight(mark, b.size, r), d.runsIntoLabel)
 	case overTick:
 		spots = slices.DeleteFunc(d.spotsOverTick(a, b.size), d.seemsToNameHighlight)
+		spots = slices.DeleteFunc(spots, d.runsIntoLabel)
 	case alongLine:
 		spots = spotsAlong(mark, b.size)
 	default:
@@ -272,6 +273,14 @@ func (d *sceneDrawer) misleads(a *anchor, s chart.Spot) bool {
 	}
 	return false
 }
+
+// runsIntoLabel reports whether a label is so close to another in its row that the two would read as one phrase.
+func (d *sceneDrawer) runsIntoLabel(s chart.Spot) bool {
+	return d.labels.HidesLabel(canvas.Grow(s.Rectangle, d.labelGap(), -0.3*s.Size().Y))
+}
+
+// labelGap returns the least distance between two labels in a top row.
+func (d *sceneDrawer) labelGap() vg.Length { return 0.5 * d.scene.textSize }
 
 // seemsToNameHighlight reports whether a label in the top row lies mostly on one highlight, where the name of a race
 // belongs.
@@ -396,8 +405,9 @@ func (d *sceneDrawer) spotsWithLeader(mark vg.Rectangle, size vg.Point) (spots [
 
 // spotsOverHighlight returns positions in the top row that overlap a highlight, or are next to a narrow one.
 func (d *sceneDrawer) spotsOverHighlight(highlight vg.Rectangle, size vg.Point, r reach) (spots []chart.Spot) {
-	starts := []vg.Length{highlight.Min.X + clearance, (highlight.Min.X + highlight.Max.X - size.X) / 2,
-		highlight.Max.X - size.X}
+	inset := d.labelGap() + clearance // makes space for the label of a tick at the edge
+	starts := []vg.Length{highlight.Min.X + clearance, highlight.Min.X + inset,
+		(highlight.Min.X + highlight.Max.X - size.X) / 2, highlight.Max.X - size.X, highlight.Max.X - size.X - inset}
 	if r > adjacent &&
 		highlight.Size().X < size.X { // next to a wide highlight, the name would seem to mean another time
 		starts = append(starts, highlight.Max.X, highlight.Min.X-size.X)

@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/trace"
+	"fence/internal/fencescope"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
 )
@@ -33,6 +34,8 @@ type leaseBuilder struct {
 	heldBy   map[string][]int      // leases by holder, in order
 	spanned  map[int]bool          // the sequence numbers of the failovers that have a bar
 	placed   []bool                // by sequence number
+
+	fencesReadOf func(client string) bool
 }
 
 type serviceLock struct{ actor, lock string }
@@ -51,7 +54,7 @@ func leaseScene(w *Window, actors []trace.Actor, o sceneOptions) *scene {
 		looks: looksOf(o.p), lanesOf: map[string][]int{}, roles: map[string]trace.Role{},
 		services: map[serviceLock]int{}, scales: map[resourceObject]*tokenScale{},
 		held: map[serviceLock][]int{}, heldBy: map[string][]int{}, placed: make([]bool, len(w.log.Events)),
-		spanned: map[int]bool{},
+		spanned: map[int]bool{}, fencesReadOf: fencescope.Reads(w.log.Header.Params),
 	}
 	for _, a := range actors {
 		b.roles[a.Name] = a.Role
@@ -114,11 +117,8 @@ func (b *leaseBuilder) races() {
 			ends[x.To] = x.EndSeq
 		}
 	}
-	b.found.believers = "two"
-	if n := b.mostBelievers(); n > 2 && !doubtful {
-		b.found.believers = "up to " + spelled(n)
-	}
-	for _, r := range b.Races {
+	believers := b.mostBelievers()
+	for race, r := range b.Races {
 		from, to := place{r.From, noEvent}, place{r.To, noEvent}
 		if i := sort.Search(len(b.Beliefs), func(i int) bool { return b.Beliefs[i].From > r.From }); i > 0 {
 			from.seq = b.Beliefs[i-1].Seq
@@ -134,22 +134,41 @@ func (b *leaseBuilder) races() {
 			kind, count = b.looks.perhapsRace, &b.found.possibleRaces
 		}
 		*count++
+		if doubtful {
+			believers[race] = 2 // the count may include uncertain beliefs, so claim only two
+		}
+		b.found.believers = max(b.found.believers, believers[race])
 		b.highlights = append(b.highlights, highlight{from, to, kind.key.style})
-		kind.add(anchor{from: from, to: to, high: 1, value: b.found.believers})
+		kind.add(anchor{from: from, to: to, high: 1, value: spellBelievers(believers[race])})
 	}
 }
 
-// mostBelievers returns the largest number of clients that think they hold one lock at an instant of the window.
-func (b *leaseBuilder) mostBelievers() (most int) {
+// mostBelievers returns the peak number of clients that think they hold the same lock in each race. It ignores beliefs
+// outside the window.
+func (b *leaseBuilder) mostBelievers() []int {
+	most := make([]int, len(b.Races))
 	ends := map[string][]time.Duration{} // of the current beliefs, by lock
 	for i := range b.Beliefs {
-		if x := &b.Beliefs[i]; x.From < x.To && x.From <= b.w.To && x.To > b.w.From {
-			current := slices.DeleteFunc(ends[x.Lock], func(end time.Duration) bool { return end <= x.From })
-			ends[x.Lock] = append(current, x.To)
-			most = max(most, len(current)+1)
+		x := &b.Beliefs[i]
+		if x.From >= x.To || x.From > b.w.To || x.To <= b.w.From {
+			continue
+		}
+		others := slices.DeleteFunc(ends[x.Lock], func(end time.Duration) bool { return end <= x.From })
+		ends[x.Lock] = append(others, x.To)
+		if len(others) > 0 { // then the belief begins within a race
+			race := sort.Search(len(b.Races), func(race int) bool { return b.Races[race].To > x.From })
+			most[race] = max(most[race], len(others)+1)
 		}
 	}
 	return most
+}
+
+// spellBelievers says how many clients are in a race: "two", or "up to four".
+func spellBelievers(n int) string {
+	if n <= 2 {
+		return "two"
+	}
+	return "up to " + spelled(n)
 }
 
 // leases makes the bars of leases. A client that logs no begin has its leases in its own lane too.

@@ -15,7 +15,7 @@ type findings struct {
 	destroyed, unlocked, refused, aborted int // writes of clients without a lease
 	refusedInTime, abortedInTime, applied int
 	races, possibleRaces                  int
-	believers                             string         // how many clients are in a race: "two", or "up to four"
+	believers                             int            // the most clients in one race
 	noticed                               bool           // a holder works on after it has noticed its loss
 	regranted                             []*trace.Lease // the leases whose token another client had before
 	sentence                              string         // describes the last late write
@@ -56,7 +56,7 @@ func (c *Chart) Finding() string {
 	f := &c.scene.found
 	switch n := len(f.regranted); {
 	case n > 1:
-		return textutil.Capitalize(spelled(n)) + " grants repeat a token. " + f.writes()
+		return textutil.Capitalize(spelled(n)) + " grants repeat another client's token. " + f.writes()
 	case n == 1 && c.isAppliedTwice(f.regranted[0]):
 		return "Token " + f.regranted[0].Token + " is granted twice, and the store accepts it from both clients. " +
 			f.writes()
@@ -105,10 +105,11 @@ func (f *findings) writes() string {
 	}
 	switch {
 	case f.races > 0:
+		believers := textutil.Capitalize(spellBelievers(f.believers))
 		if f.noticed {
-			return textutil.Capitalize(f.believers) + " clients act as holders; " + writes + inTime
+			return believers + " clients act as holders; " + writes + inTime
 		}
-		return textutil.Capitalize(f.believers) + " clients think they hold the lock; " + writes + inTime
+		return believers + " clients think they hold the lock; " + writes + inTime
 	case f.possibleRaces > 0:
 		return "Two clients may think they hold the lock; " + writes + inTime
 	}

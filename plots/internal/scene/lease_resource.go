@@ -152,6 +152,9 @@ func (b *leaseBuilder) staircases() {
 			b.stairs = append(b.stairs, stair{lane: s.lane, style: b.looks.highest.key.style, steps: s.stair})
 		}
 		for i, step := range s.stair {
+			if step.isGap {
+				continue
+			}
 			to := place{math.MaxInt64, noEvent}
 			if i+1 < len(s.stair) {
 				to = s.stair[i+1].at
@@ -164,26 +167,18 @@ func (b *leaseBuilder) staircases() {
 	}
 }
 
-// findTokens finds the tokens that a resource shows: those of its writes in the window, and the highest one before.
+// findTokens finds the tokens that a resource shows: those of its events in the window, and the highest one before.
 func (b *leaseBuilder) findTokens(actor string) {
-	w, arrivals := b.whole, b.whole.Story().Arrivals
-	for i := range arrivals {
-		x := &arrivals[i]
-		if x.Actor != actor || !x.HasToken {
+	w := b.whole
+	for i := 0; i <= w.Last; i++ {
+		e := &w.log.Events[i]
+		if e.Actor != actor {
 			continue
 		}
-		switch s := b.scale(actor, x.Object); {
-		case w.Has(x.Seq):
-			s.tokens = append(s.tokens, x.TokenNumber)
-		case x.Seq < w.First && x.Fate != trace.Refused && (!s.any || x.TokenNumber > s.level):
-			s.level, s.any = x.TokenNumber, true
-		}
-	}
-	for i := max(w.First, 0); i <= w.Last; i++ {
-		if e := &w.log.Events[i]; e.Actor == actor && e.Kind != trace.KindApplied && e.Kind != trace.KindRefused {
-			if s, token, ok := b.tokenOf(e); ok {
-				s.tokens = append(s.tokens, token)
-			}
+		if i < w.First {
+			b.moveFence(e, place{e.At, i})
+		} else if s, token, hasToken := b.tokenOf(e); hasToken {
+			s.tokens = append(s.tokens, token)
 		}
 	}
 	for _, s := range b.scaled {
@@ -191,14 +186,28 @@ func (b *leaseBuilder) findTokens(actor string) {
 			s.tokens = append(s.tokens, s.level)
 		}
 		s.settle()
-		s.level, s.any = 0, false
+		s.level, s.any, s.stair = 0, false, nil // climb starts again, now that the tokens have their heights
+	}
+}
+
+// moveFence adds a step if an event changes the highest token of its resource.
+func (b *leaseBuilder) moveFence(e *trace.Event, at place) {
+	raises := e.Kind == trace.KindApplied || e.Kind == trace.KindFenceRaised ||
+		e.Kind == trace.KindRead && b.fencesReadOf(e.First("by"))
+	if !raises && e.Kind != trace.KindFenceUndone {
+		return
+	}
+	if s, token, hasToken := b.tokenOf(e); !raises {
+		s.undo(at, token, hasToken)
+	} else if hasToken {
+		s.raise(at, token)
 	}
 }
 
 // tokenOf returns the scale of an event at a resource, and its token if it has one.
 func (b *leaseBuilder) tokenOf(e *trace.Event) (s *tokenScale, token int64, ok bool) {
 	object, _ := e.Get("obj")
-	token, err := e.Int("token")
+	token, err := strconv.ParseInt(e.First("token"), 10, 64) // e.Int would format an error for each event without one
 	return b.scale(e.Actor, object), token, err == nil
 }
 
@@ -207,32 +216,39 @@ func (b *leaseBuilder) climb() {
 	arrivals := b.Arrivals
 	for i := range b.w.log.Events {
 		e := &b.w.log.Events[i]
-		switch e.Kind {
-		case trace.KindApplied:
+		if e.Kind == trace.KindApplied {
 			for len(arrivals) > 0 && arrivals[0].Seq < i {
 				arrivals = arrivals[1:]
 			}
 			if len(arrivals) == 0 { // the rest is to the right of the playhead
 				return
 			}
-			if x := &arrivals[0]; x.HasToken {
-				b.scale(x.Actor, x.Object).raise(place{e.At, i}, x.TokenNumber, false)
-			}
-		case trace.KindFenceRaised, trace.KindFenceUndone:
-			if s, token, ok := b.tokenOf(e); ok {
-				s.raise(place{e.At, i}, token, e.Kind == trace.KindFenceUndone)
-			}
 		}
+		b.moveFence(e, place{e.At, i})
 	}
 }
 
-// raise adds a step where the highest token rises, or where it is set. A resource without a lane has no scale.
-func (s *tokenScale) raise(at place, token int64, set bool) {
-	if s == nil || s.any && token <= s.level && !set {
+// raise adds a step where the highest token rises. A resource without a lane has no scale.
+func (s *tokenScale) raise(at place, token int64) {
+	if s == nil || s.any && token <= s.level {
 		return
 	}
 	s.level, s.any = token, true
-	s.stair = append(s.stair, stairStep{at, s.y(token)})
+	s.stair = append(s.stair, stairStep{at: at, y: s.y(token)})
+}
+
+// undo adds the step of a fence-undone event. If the event names a token below the highest, the line falls to it.
+// Otherwise the log does not say what the store remembers, so the line is interrupted until the next token.
+func (s *tokenScale) undo(at place, token int64, hasToken bool) {
+	if s == nil || !s.any {
+		return
+	}
+	s.any = false
+	if hasToken && token < s.level {
+		s.raise(at, token)
+	} else {
+		s.stair = append(s.stair, stairStep{at: at, isGap: true})
+	}
 }
 
 // atResource returns where another event of a resource goes: at its token if it has one.

@@ -141,8 +141,9 @@ type stair struct {
 }
 
 type stairStep struct {
-	at place
-	y  float64
+	at    place
+	y     float64
+	isGap bool // no line is drawn until the next step
 }
 
 // explained is one line of a lane chart's legend.
