@@ -202,6 +202,8 @@ func (a *Advice) Proposal() (text, price string) {
 		text += " meet the target. " + figure
 	case !same && a.Lease.reserve() > 0:
 		text += " meet the target, and leave room for work that takes twice as long. " + figure
+	case a.Lease.keepsDeadline():
+		text += " are the shortest that meet the target without shortening your deadline. " + figure
 	default:
 		text += " have the shortest timeouts that meet the target. " + figure
 	}

@@ -210,7 +210,7 @@ func TestProposalIsTheShortest(t *testing.T) {
 	testenv.Slow(t)
 	pauses, outages := year(time.Hour, 4*second, 21*second), year(time.Hour, 7*second, 17*second)
 	for _, p := range Presets() {
-		if !testenv.Long() && !strings.Contains("kubernetes consul kafka patroni redlock", p.Name) {
+		if !testenv.Long() && !strings.Contains("kubernetes openshift consul kafka patroni redlock", p.Name) {
 			continue
 		}
 		t.Run(p.Name, func(t *testing.T) {
@@ -225,8 +225,16 @@ func TestProposalIsTheShortest(t *testing.T) {
 			if !a.mayShorten() && got.Lasts == p.Lasts {
 				return
 			}
-			shorter := got.scaled(got.Lasts - got.step())
-			for deadline := min(second, got.Deadline); deadline <= got.Deadline+second && deadline < shorter.Lasts; deadline += second {
+			shorter, least := got.scaled(got.Lasts-got.step()), min(second, got.Deadline)
+			if p.Name == "openshift" { // its defaults allow two leaders, so the proposal must keep their deadline
+				least = p.Deadline
+				text, _ := a.Proposal()
+				says(t, text, "without shortening your deadline")
+			}
+			if got.Deadline < least {
+				t.Errorf("%s: want a deadline of at least %v", got.Phrase(), least)
+			}
+			for deadline := least; deadline <= got.Deadline+second && deadline < shorter.Lasts; deadline += second {
 				if got.Deadline > 0 {
 					shorter.Deadline = deadline
 				}

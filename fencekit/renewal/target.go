@@ -54,8 +54,7 @@ func (a *Advice) propose() *trial {
 	}
 	meetsWith := func(samples int) func(*Lease) bool {
 		return func(l *Lease) bool {
-			// Room for the release must come from a longer lease. Halving the deadline would add losses to outages.
-			if today.overlaps() && today.releaseWait() > 0 && l.Deadline < today.Deadline {
+			if today.keepsDeadline() && l.Deadline < today.Deadline {
 				return false
 			}
 			lost := a.try(l, samples).withOutages(unreachable).allLosses() // no other kind of outage loses more leases
@@ -75,6 +74,10 @@ func (a *Advice) propose() *trial {
 	}
 	return a.try(l, a.samples)
 }
+
+// keepsDeadline reports whether a proposal must not shorten the deadline. If the wait for a release allows two leaders,
+// the remedy is a longer lease, because a shorter deadline would survive fewer outages.
+func (l *Lease) keepsDeadline() bool { return l.overlaps() && l.releaseWait() > 0 }
 
 // tolerateErrors adds the client option without which no lease survives a failed request, if there is one.
 func (l *Lease) tolerateErrors() {
