@@ -95,6 +95,15 @@ func (s *server) openEmpty(t *testing.T) *page {
 	return p
 }
 
+// awaitKernel waits until the page has connected to its kernel. JupyterLab's toolbar says idle before that, but a cell
+// that is run so early is skipped.
+func (p *page) awaitKernel() {
+	p.await(`(async () => {
+		const kernels = async () => (await fetch("/api/kernels?token=%s")).json();
+		while (!(await kernels()).some(k => k.connections > 0)) await new Promise(wake => setTimeout(wake, 100));
+	})()`, token)
+}
+
 // On a machine with only Go and micromamba, one command leads to a figure. It downloads JupyterLab from conda-forge.
 func TestLongFromNoJupyterToAFigure(t *testing.T) {
 	bin := t.TempDir()
@@ -105,6 +114,7 @@ func TestLongFromNoJupyterToAFigure(t *testing.T) {
 		}
 	}
 	p := startInstalled(t, bin, "--install-jupyter").openEmpty(t)
+	p.awaitKernel()
 	const picture = `document.querySelector(".jp-OutputArea-output img")`
 	run := func(count int, keys string) {
 		p.do(`editor(0).focus()`)
