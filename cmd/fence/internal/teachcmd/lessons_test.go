@@ -29,7 +29,7 @@ func TestCostsMarkRunsThatHang(t *testing.T) {
 		"costs deadlock --algorithms ignore -n 2 --set contention=0.5 -f svg": {"For “ignore”, 10 of 20 runs hang",
 			"Rings mark"},
 		"costs termination -n 2,4 --runs 2 -f svg": {">“tanenbaum” is not drawn, " +
-			"because 4 of 4 runs hang<"},
+			"because 4 of 4 runs hang.<"},
 	})
 	if r := Fence(Words("costs termination --algorithms tanenbaum -n 2 --measure control_messages -f svg")...); !strings.Contains(r.Errors, "runs hang") {
 		t.Errorf("nothing to draw, and no word why: %s", r.Errors)
