@@ -161,6 +161,10 @@ func TestAbortsAreTheShareOfThePeriodWithinTheMargin(t *testing.T) {
 	if high := floatsIn(f, "abort_pct_high")[0]; !(high > 0 && high < 100) {
 		t.Errorf("without aborts, the upper limit is %v", high)
 	}
+	f = frame.Must(leaderCosts(t, protocol.CostOptions{Runs: 1}, 1, "P1.check", "clock"))
+	if !slices.Contains(f.Columns(), "abort_pct") {
+		t.Error("a sweep in which one client has a check has no abort_pct")
+	}
 	if slices.Contains(frame.Must(leaderCosts(t, protocol.CostOptions{Runs: 1}, 1)).Columns(), "abort_pct") {
 		t.Error("a sweep without check has abort_pct")
 	}

@@ -97,12 +97,23 @@ func (f *Family) applies(m Measure, s Setting) bool {
 	return m.Needs == "" || f.isSet(m.Needs, s)
 }
 
-// isSet reports whether a knob differs from its default in a settled setting.
+// isSet reports whether a knob differs from its default in a settled setting, for all processes or for one.
 func (f *Family) isSet(knob string, s Setting) bool {
 	knobs := f.AllKnobs()
 	i := slices.IndexFunc(knobs, func(k Knob) bool { return k.Name == knob })
-	value, isSet := s.Knobs[knob]
-	return i >= 0 && isSet && !sameValue(value, knobs[i].Default)
+	if i < 0 {
+		return false
+	}
+	differs := func(name string) bool {
+		value, ok := s.Knobs[name]
+		return ok && !sameValue(value, knobs[i].Default)
+	}
+	for process := range s.N {
+		if knobs[i].Each && differs(Name(process)+"."+knob) {
+			return true
+		}
+	}
+	return differs(knob)
 }
 
 // sameValue reports whether two values of a knob are equal, as 1s and 1000ms are.
