@@ -18,6 +18,9 @@ const (
 	leastTrials = 8       // the least number, even if runs are long
 )
 
+// shortHold is the share of the horizon up to which a hold is short. See pilotSums.holdsAreShort.
+const shortHold = 0.07
+
 // measures lists what a pilot compares under both rules. The first is the usual reason to finish. The others catch
 // damage that only long holds do, among many late writes of short ones.
 var measures = [...]struct {
@@ -48,7 +51,9 @@ type pilotSums struct {
 	// The longest hold, and the weighted number and total length of the holds that outlast their lease.
 	longest, horizon       time.Duration
 	lateHolds, lateLengths float64
-	measures               [len(measures)]lossSums
+	// The holds that begin before the horizon, and those of them that begin within a short hold of it.
+	begun, begunNearEnd int
+	measures            [len(measures)]lossSums
 
 	judging lease.Judging
 	cut     lease.Timeline // scratch
@@ -111,12 +116,16 @@ func (s *pilotSums) add(t *lease.Timeline, weight float64) {
 	}
 }
 
-// addHold records the length of a hold.
+// addHold records the start and the length of a hold.
 func (s *pilotSums) addHold(schedule *lease.Schedule, g *lease.Grant, weight float64) {
 	s.pauses += len(schedule.Clients[g.Client].Attempts[g.Attempt].Pauses)
 	s.horizon = schedule.Params.Horizon
 	if g.At >= s.horizon {
 		return
+	}
+	s.begun++
+	if float64(s.horizon-g.At) < shortHold*float64(s.horizon) {
+		s.begunNearEnd++
 	}
 	s.longest = max(s.longest, g.LetGo-g.At)
 	if g.LetGo >= g.Until {
@@ -127,11 +136,13 @@ func (s *pilotSums) addHold(schedule *lease.Schedule, g *lease.Grant, weight flo
 
 // holdsAreShort reports whether the holds are too short for any measure to reach its limit. The share of holds that are
 // cut is about their length divided by the horizon, and lengths need far fewer trials than shares of rare events.
-// Weighted trials show long holds early if there can be any.
+// Weighted trials show long holds early if there can be any. The estimate is too low if many holds begin just before
+// the horizon, as they can with a constant think time.
 func (s *pilotSums) holdsAreShort() bool {
 	cut, _ := s.change(len(measures) - 1)
-	return s.weighted && s.trials >= 2*pilotBatch && s.holds > 0 && cut < 0.07 && s.longest < s.horizon/4 &&
-		s.lateLengths <= float64(0.07*float64(s.horizon)*s.lateHolds)
+	areShort := s.longest < s.horizon/4 && s.lateLengths <= float64(shortHold*float64(s.horizon)*s.lateHolds)
+	areSpread := float64(s.begunNearEnd) <= measures[0].limit*float64(s.begun)
+	return s.weighted && s.trials >= 2*pilotBatch && s.holds > 0 && cut < shortHold && areShort && areSpread
 }
 
 // change returns the share by which cutting lowers the k-th measure, and its standard error. Writes are taken per hold.

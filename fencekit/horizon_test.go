@@ -55,7 +55,8 @@ func TestTheRuleForTheEnd(t *testing.T) {
 			longPause + "end=cut", longPause + "sources=steps"},
 		lease.EndFinish: {"end=finish", longPause, longPause + "early-release=true", heavyTail,
 			"lease=10s work=2s pause=60s pause-p=0.01 sources=pauses",
-			heavyTail + "pause=lognormal(100ms,1)", // too rare for plain trials
+			heavyTail + "pause=lognormal(100ms,1)",        // too rare for plain trials
+			"clients=8 think=1m48s work=1s pause=exp(1s)", // short holds, but they all begin near the horizon
 			"pause-rate=0.01 pause=3m", "pause=100h", "pause=24h pause-p=1e-6", "wire=3m", "horizon=10s",
 			"work=uniform(0.5,1.2) pause=3m pause-p=0.01", // few late writes are cut, but all that destroy work
 			"wire=mix(0.99:5ms,0.01:5m)",                  // and here half of those that pass the check
