@@ -149,11 +149,11 @@ func TestLengthOfARun(t *testing.T) {
 	}).check(t, plain, idle, rare, leader)
 }
 
-// Whether a write is late does not depend on the other clients. So no warning excuses a wrong number of late writes per
-// hour, however few turns a run has.
+// Whether a write is late does not depend on the other clients, unless a failover or their release can end its lease.
+// So no warning excuses a wrong number of late writes per hour, however few turns a run has.
 func TestLengthOfATurn(t *testing.T) {
 	law(func(q question, _ *rand.Rand) []violation {
-		q = q.with("postures", "unprotected").with("end", "").with("failover", "")
+		q = q.with("postures", "unprotected").with("end", "").with("failover", "").with("release", "")
 		c := comparison{tolerance: 0.12, factor: only("unlocked_applied_per_hour")} // a cut may lose a tenth
 		return c.of(q, q.with("horizon", scaled(q["horizon"], 64)).repeated(1.0/32))
 	}).check(t, idle)
