@@ -191,14 +191,15 @@ func (t costTable) troubles() string {
 		sentences = append(sentences, sentence("Some runs of %s violate %s.", names, t.ViolatedRules()))
 	}
 	for _, trouble := range [][2]string{
-		{"hung_runs", "The figures for %s exclude runs that hung."},
-		{"unfinished_runs", "The figures for %s exclude runs that did not finish."},
+		{"hung_runs", "Costs and speeds exclude %s of %s that hung."},
+		{"unfinished_runs", "The figures exclude %s of %s that did not finish."},
 	} {
 		if !t.has(trouble[0]) {
 			continue
 		}
 		if rows := t.with(trouble[0], t.Having()); rows != nil {
-			sentences = append(sentences, sentence(trouble[1], textutil.Few(t.algorithms(rows), 2, "")))
+			runs := frame.Counted(int64(t.Sum(trouble[0])), "run")
+			sentences = append(sentences, sentence(trouble[1], runs, textutil.Few(t.algorithms(rows), 2, "")))
 		}
 	}
 	for _, count := range [][3]string{

@@ -41,7 +41,8 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 	hangs := v.some("hung_runs")
 	if hangs {
 		meanings = append(meanings,
-			"The column \"hung\" counts runs in which a process waits forever. The other columns leave those runs out")
+			"The column \"hung\" counts runs in which a process waits forever",
+			"Costs and speeds leave those runs out, but counts of failures include them")
 	}
 	troubles := len(figures)
 	measures := MeasuresIn(f, rows)
