@@ -203,7 +203,7 @@ func (a *Advice) Proposal() (text, price string) {
 	case !same && a.Lease.reserve() > 0:
 		text += " meet the target, and leave room for work that takes twice as long. " + figure
 	case a.Lease.keepsDeadline():
-		text += " are the shortest that meet the target without shortening your deadline. " + figure
+		text += " are the shortest that meet the target without shortening your deadline or retry period. " + figure
 	default:
 		text += " have the shortest timeouts that meet the target. " + figure
 	}
