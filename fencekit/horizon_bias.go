@@ -18,7 +18,7 @@ const (
 	leastTrials = 8       // the least number, even if runs are long
 )
 
-// shortHold is the share of the horizon up to which a hold is short. See pilotSums.holdsAreShort.
+// A hold is short if it lasts at most this share of the horizon. Cutting loses about the same share of such holds.
 const shortHold = 0.07
 
 // measures lists what a pilot compares under both rules. The first is the usual reason to finish. The others catch
@@ -51,9 +51,9 @@ type pilotSums struct {
 	// The longest hold, and the weighted number and total length of the holds that outlast their lease.
 	longest, horizon       time.Duration
 	lateHolds, lateLengths float64
-	// The holds that begin before the horizon, and those of them that begin within a short hold of it.
-	begun, begunNearEnd int
-	measures            [len(measures)]lossSums
+	begun                  int // holds that begin before the horizon
+	begunNearEnd           int // those that begin so late that even a short hold may be cut
+	measures               [len(measures)]lossSums
 
 	judging lease.Judging
 	cut     lease.Timeline // scratch
@@ -136,8 +136,10 @@ func (s *pilotSums) addHold(schedule *lease.Schedule, g *lease.Grant, weight flo
 
 // holdsAreShort reports whether the holds are too short for any measure to reach its limit. The share of holds that are
 // cut is about their length divided by the horizon, and lengths need far fewer trials than shares of rare events.
-// Weighted trials show long holds early if there can be any. The estimate is too low if many holds begin just before
-// the horizon, as they can with a constant think time.
+// Weighted trials show long holds early if there can be any.
+//
+// That reasoning needs holds that begin evenly, which a constant think time can prevent. So the result is false if
+// losing every hold that begins near the horizon would exceed the limit.
 func (s *pilotSums) holdsAreShort() bool {
 	cut, _ := s.change(len(measures) - 1)
 	areShort := s.longest < s.horizon/4 && s.lateLengths <= float64(shortHold*float64(s.horizon)*s.lateHolds)

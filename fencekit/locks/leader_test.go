@@ -162,8 +162,8 @@ func TestAbortsAreTheShareOfThePeriodWithinTheMargin(t *testing.T) {
 		t.Errorf("without aborts, the upper limit is %v", high)
 	}
 	f = frame.Must(leaderCosts(t, protocol.CostOptions{Runs: 1}, 1, "P1.check", "clock"))
-	if !slices.Contains(f.Columns(), "abort_pct") {
-		t.Error("a sweep in which one client has a check has no abort_pct")
+	if got := floatsIn(f, "abort_pct")[0]; got != 0 {
+		t.Errorf("with a check for one client and no margin, abort_pct is %v, want 0", got)
 	}
 	if slices.Contains(frame.Must(leaderCosts(t, protocol.CostOptions{Runs: 1}, 1)).Columns(), "abort_pct") {
 		t.Error("a sweep without check has abort_pct")

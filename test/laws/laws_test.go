@@ -149,8 +149,8 @@ func TestLengthOfARun(t *testing.T) {
 	}).check(t, plain, idle, rare, leader)
 }
 
-// Whether a write is late does not depend on the other clients, unless a failover or their release can end its lease.
-// So no warning excuses a wrong number of late writes per hour, however few turns a run has.
+// Without failovers and uncompared releases, whether a write is late does not depend on the other clients. So no
+// warning excuses a wrong number of late writes per hour, however few turns a run has.
 func TestLengthOfATurn(t *testing.T) {
 	law(func(q question, _ *rand.Rand) []violation {
 		q = q.with("postures", "unprotected").with("end", "").with("failover", "").with("release", "")

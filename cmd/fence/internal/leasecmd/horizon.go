@@ -12,7 +12,7 @@ import (
 
 const endHelp = "what to do if a client still holds the lock at --horizon; \"cut\" does not count that attempt, and " +
 	"\"finish\" runs the trial until the attempt ends. The value \"auto\" cuts, " +
-	"unless that would change the results by more than 10 %"
+	"unless that would change the results by more than about 10 %"
 
 // end reads the flag --end.
 func (m *model) end(e *fencekit.Experiment) error {
