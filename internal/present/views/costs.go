@@ -15,6 +15,9 @@ import (
 	"fence/internal/textutil"
 )
 
+const hungMeaning = `The column "hung" counts runs in which a process waits forever. ` +
+	"Costs and speeds leave those runs out, but counts of failures include them"
+
 // Costs shows the measures that are not the same nothing in every row, each with its formula where there is one.
 // With differences, each is followed by its paired difference to the baseline.
 func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Table {
@@ -40,9 +43,7 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 	figures = append(figures, v.leaderCounts()...)
 	hangs := v.some("hung_runs")
 	if hangs {
-		meanings = append(meanings,
-			"The column \"hung\" counts runs in which a process waits forever",
-			"Costs and speeds leave those runs out, but counts of failures include them")
+		meanings = append(meanings, hungMeaning)
 	}
 	troubles := len(figures)
 	measures := MeasuresIn(f, rows)
