@@ -187,7 +187,7 @@ func (t costTable) sampleSize() string {
 func (t costTable) troubles() string {
 	var sentences []string
 	if t.has("violated_pct") && t.with("violated_pct", t.Having()) != nil {
-		names := textutil.Few(t.algorithms(t.with("violated_pct", t.Having())), 2, "")
+		names := textutil.Few(t.algorithms(t.with("violated_pct", t.Having())), 2, "and")
 		sentences = append(sentences, sentence("Some runs of %s violate %s.", names, t.ViolatedRules()))
 	}
 	for _, trouble := range [][2]string{
@@ -199,7 +199,7 @@ func (t costTable) troubles() string {
 		}
 		if rows := t.with(trouble[0], t.Having()); rows != nil {
 			runs := frame.Counted(int64(t.Sum(trouble[0])), "run")
-			sentences = append(sentences, sentence(trouble[1], runs, textutil.Few(t.algorithms(rows), 2, "")))
+			sentences = append(sentences, sentence(trouble[1], runs, textutil.Few(t.algorithms(rows), 2, "and")))
 		}
 	}
 	for _, count := range [][3]string{
