@@ -62,6 +62,7 @@ type Advice struct {
 	samples               int
 	today                 *trial
 	tried                 []*Lease // by option
+	unsafeDeadline        bool     // the settings allow two leaders, either in force or as they were given
 	adviceScope
 }
 
@@ -154,6 +155,8 @@ func (q Question) answer(samples int) (*Advice, error) {
 	a, asked := &Advice{Question: q, samples: samples}, q.lease()
 	a.Lease, a.Warnings = asked.InForce()
 	l := &a.Lease
+	longestDeadline := l.rules().longestDeadline
+	a.unsafeDeadline = l.overlaps() || longestDeadline != nil && asked.Deadline > longestDeadline(&asked)
 	a.lengths = l.lengths()
 	pauses, repeatedPauses := distinct(slices.Concat(sliceutil.Map(q.Recordings, stopsOf), q.Stops))
 	outages, repeatedOutages := distinct(q.Outages)
@@ -175,7 +178,7 @@ func (q Question) answer(samples int) (*Advice, error) {
 		a.add(proposed, a.asItIs(proposed, "proposed, "+Seconds(proposed.Lasts)))
 	}
 	a.Remarks = slices.Concat(repeatedPauses, repeatedOutages, a.remarks())
-	a.adviceScope = lockspec.NewScope(a.notCounted())
+	a.adviceScope = lockspec.NewScope(a.notCounted(), a.cautions())
 	return a, nil
 }
 

@@ -128,7 +128,7 @@ func (a *Advice) notConsidered() string {
 		sentences = append(sentences, a.Lease.behavior().FatalErrors)
 	}
 	sentences = append(sentences, a.Lease.caveats(), a.assumedOutages())
-	if a.today.outages.canStop || a.today.suspends() {
+	if (a.today.outages.canStop || a.today.suspends()) && a.releaseWarning() == "" {
 		sentences = append(sentences, a.Lease.behavior().Assumes)
 	}
 	sentences = append(sentences, a.Lease.assumedTakeover())
@@ -168,8 +168,9 @@ func (e *evidence) whyUntimed() string {
 	return fmt.Sprintf("%d recordings have no timestamps", len(e.untimed))
 }
 
-// Proposal says how [Advice.Proposed] meets the target, and after that where the settings go and what they cost; its
-// [Lease.Settings] belong between the two. Both are empty without a target, and the price is empty without settings.
+// Proposal returns two paragraphs, between which the [Lease.Settings] of [Advice.Proposed] belong. The text says how
+// the settings meet the target. The price says where they go, what they cost and what their risks are. Both are empty
+// without a target, and the price is empty without settings.
 func (a *Advice) Proposal() (text, price string) {
 	if a.Target == 0 {
 		return "", ""
@@ -185,7 +186,7 @@ func (a *Advice) Proposal() (text, price string) {
 		figure = "With these settings, the lease is lost " + ratetext.Often(then.Lost.High) + "."
 	}
 	text = "The proposed settings"
-	if same {
+	if same && !a.unsafeDeadline {
 		text = "Your current settings"
 	}
 	if a.today.outages.canStop && then.Lost.High > 0 {
@@ -208,7 +209,34 @@ func (a *Advice) Proposal() (text, price string) {
 		text += " have the shortest timeouts that meet the target. " + figure
 	}
 	price = a.Proposed.price(&a.Lease, then.Leaderless, a.Options[0].Leaderless)
-	return paragraph(text, a.Proposed.extension()), paragraph(a.Proposed.destination(), price)
+	return paragraph(text, a.Proposed.extension()), paragraph(a.Proposed.destination(), price, a.cautions())
+}
+
+// cautions returns the warnings that must accompany the proposed settings, or "" if there are none.
+func (a *Advice) cautions() string {
+	var keep string
+	if a.shortensLease() {
+		keep = "Keep your longer lease unless you can rule out the causes that are not counted."
+		if a.unsafeDeadline {
+			keep += " If you keep it, you must shorten your deadline to prevent two leaders."
+		}
+	}
+	return paragraph(keep, a.releaseWarning())
+}
+
+func (a *Advice) shortensLease() bool { return a.Proposed != nil && a.Proposed.Lasts < a.Lease.Lasts }
+
+// releaseWarning is like [Lease.releaseWarning] for the proposed settings. It also checks the current ones if the user
+// is advised to keep them.
+func (a *Advice) releaseWarning() string {
+	if a.Proposed == nil {
+		return ""
+	}
+	warning := a.Proposed.releaseWarning("the proposed settings")
+	if warning == "" && a.shortensLease() {
+		return a.Lease.releaseWarning("your current settings")
+	}
+	return warning
 }
 
 // extension says who must renew a lease whose library does not do so by default.
@@ -279,9 +307,6 @@ func (l *Lease) price(current *Lease, takeover, currentTakeover time.Duration) s
 	spare := l.Lasts - l.worksCutOff()
 	if l.Deadline > 0 && (current.overlaps() || spare < current.Lasts-current.worksCutOff()) {
 		text += fmt.Sprintf(". A disconnected leader stops %s before its lease ends", Span(spare))
-	}
-	if l.Lasts < current.Lasts {
-		return text + ". Keep your longer lease unless you can rule out the causes that are not counted."
 	}
 	return text + "."
 }

@@ -155,15 +155,16 @@ func (l *Lease) alternative() string {
 		" while the job runs. To test that, add --retry " + textutil.Duration(l.Lasts/4) + "."
 }
 
-// assumedOptions is like the behavior's Assumes, but warns if the client option would make the lease unsafe.
-func (l *Lease) assumedOptions() string {
+// releaseWarning returns a warning if ReleaseOnCancel is off and would allow two leaders, and "" otherwise. The
+// warning refers to the settings as subject.
+func (l *Lease) releaseWarning(subject string) string {
 	other := *l
 	other.ClientOption = l.behavior().Option
-	if other.overlaps() && !l.overlaps() {
-		return "If your code sets ReleaseOnCancel, these settings allow two leaders at once. In that case, " +
+	if other.overlaps() && other.releaseWait() > l.releaseWait() {
+		return "If your code sets ReleaseOnCancel, " + subject + " allow two leaders at once. In that case, " +
 			"run advise with --client-option " + other.ClientOption + "."
 	}
-	return l.behavior().Assumes
+	return ""
 }
 
 func (s *Survival) notes() []string {
@@ -195,7 +196,8 @@ func (s *Survival) notes() []string {
 	if l.suspends() {
 		assumed = append(assumed, l.suspensions())
 	}
-	assumed = append(assumed, l.behavior().FatalErrors, advised.assumedOptions(), l.assumedTakeover())
+	options := cmp.Or(advised.releaseWarning("these settings"), advised.behavior().Assumes)
+	assumed = append(assumed, l.behavior().FatalErrors, options, l.assumedTakeover())
 	all = append(all, l.alternative(), paragraph(assumed...))
 	return sliceutil.Where(all, func(text string) bool { return text != "" })
 }

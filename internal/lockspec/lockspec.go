@@ -152,13 +152,16 @@ func (m *Mark) carried() *Behavior { return m.behavior }
 // Of returns the Behavior that a value carries, or nil.
 func Of(value interface{ carried() *Behavior }) *Behavior { return value.carried() }
 
-// A Scope lets public advice that embeds it carry the sentence on the faults that it did not count.
-type Scope struct{ notCounted string }
+// A Scope lets public advice that embeds it carry the sentences that even the shortest screen must show.
+type Scope struct{ notCounted, cautions string }
 
-// NewScope returns a Scope that carries a sentence.
-func NewScope(notCounted string) Scope { return Scope{notCounted} }
+// NewScope returns a Scope with the results of [NotCounted] and [Cautions].
+func NewScope(notCounted, cautions string) Scope { return Scope{notCounted, cautions} }
 
-func (s *Scope) sentence() string { return s.notCounted }
+func (s *Scope) scope() *Scope { return s }
 
-// NotCounted returns the sentence of the Scope that advice embeds.
-func NotCounted(advice interface{ sentence() string }) string { return advice.sentence() }
+// NotCounted returns the sentence that lists the faults which advice did not count.
+func NotCounted(advice interface{ scope() *Scope }) string { return advice.scope().notCounted }
+
+// Cautions returns the warnings about the settings that advice proposes, or "" if there are none.
+func Cautions(advice interface{ scope() *Scope }) string { return advice.scope().cautions }

@@ -30,8 +30,12 @@ func Advice(p *renewal.Preset, a *renewal.Advice, command string) *document.Brie
 	if b.Detail == "" && len(doubts) == 0 {
 		b.Detail, proposal = proposal, ""
 	}
-	settings := append(document.Sentences(proposal), settingLines(a)...)
-	priced := slices.Concat(settings, document.Sentences(price))
+	settings := document.Sentences(proposal)
+	if a.Proposed != nil {
+		settings = append(settings, codeLines(a.Proposed.Settings())...)
+	}
+	priced := slices.Concat(settings, document.Sentences(price)) // the price includes the cautions
+	settings = append(settings, document.Sentences(lockspec.Cautions(a))...)
 	paragraphs := a.Answer()
 	limits := document.Sentences(paragraphs[len(paragraphs)-1])
 	remarks := sliceutil.Map(a.Remarks, func(r string) document.Line { return document.Doubt("Note:", r+".") })
@@ -49,14 +53,18 @@ func Advice(p *renewal.Preset, a *renewal.Advice, command string) *document.Brie
 		return b
 	}
 	// The doubts could change the answer, so the table goes first. Half of a set of settings would be dangerous.
-	if a.Proposed != nil {
-		takeover := renewal.Span(a.Options[len(a.Options)-1].Leaderless)
-		settings = append(settings, document.Sentences("A takeover after a crash then takes "+takeover+".")...)
-	}
 	b.Body, b.More = []document.Block{doubts, settings, limits}, "--all compares the options."
 	b.Command = command
-	if !b.FitsRequired() && a.Proposed != nil {
-		b.Body[2] = document.Sentences(lockspec.NotCounted(a) + " --all lists more risks and assumptions.")
+	if a.Proposed != nil {
+		takeover := renewal.Span(a.Options[len(a.Options)-1].Leaderless)
+		text := "With the proposed settings, a takeover after a crash takes " + takeover + "."
+		b.Body[1] = slices.Concat(settings, document.Sentences(text))
+		if !b.FitsRequired() {
+			b.Body[2] = document.Sentences(lockspec.NotCounted(a) + " --all lists more risks and assumptions.")
+		}
+		if !b.FitsRequired() { // the warnings matter more than the takeover time
+			b.Body[1] = settings
+		}
 	}
 	b.Scrolls = !b.FitsRequired()
 	replaceIfFits(b, 2, explained)
@@ -71,19 +79,6 @@ func replaceIfFits(b *document.Brief, i int, longer document.Block) {
 	if !b.Fits() || !b.FitsRequired() {
 		b.Body[i] = shorter
 	}
-}
-
-// settingLines returns the proposed settings, ready to paste.
-func settingLines(a *renewal.Advice) (lines document.Prose) {
-	if a.Proposed == nil {
-		return nil
-	}
-	lines = codeLines(a.Proposed.Settings())
-	if a.Proposed.Lasts < a.Lease.Lasts {
-		lines = append(lines, document.Sentences("Keep your longer lease unless you can rule out the causes "+
-			"that are not counted.")...)
-	}
-	return lines
 }
 
 func warningLines(warnings []string) document.Prose {

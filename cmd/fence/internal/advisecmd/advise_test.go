@@ -202,3 +202,41 @@ func TestAdviseComparesTheRecordedTimeWithTheRows(t *testing.T) {
 		}
 	}
 }
+
+// Users paste proposed settings, so each form must give each warning about them, and only once.
+func TestEveryFormWarnsAboutProposedSettings(t *testing.T) {
+	testenv.Slow(t)
+	t.Chdir(t.TempDir())
+	WriteFile(t, "long.csv", "# recorded: 35040h\npause_s\n1\n27\n")
+	WriteFile(t, "short.csv", "# recorded: 35040h\nduration_s\n1\n2\n")
+	const (
+		release  = "option release-on-cancel."
+		lease    = "your longer lease"
+		deadline = "shorten your deadline"
+	)
+	for settings, want := range map[string]map[string]int{
+		"long.csv":                     {release: 1},
+		"long.csv --outages short.csv": {release: 1},
+		"long.csv --client-option=release-on-cancel":           {},
+		"long.csv --preset openshift --lease 241s":             {lease: 1},
+		"long.csv --lease 90s --deadline 85s --retry 10s":      {release: 1, lease: 1, deadline: 1},
+		"long.csv --preset patroni --lease 90s --deadline 40s": {lease: 1},
+		"long.csv --preset patroni --lease 90s --deadline 41s": {lease: 1, deadline: 1},
+		// With the option, the proposal is safe, but the current settings are not.
+		"short.csv --retry 500ms": {release: 1, lease: 1},
+	} {
+		for _, form := range []string{"--brief", "--all", "-f csv"} {
+			r := Fence(Words("advise --target 1/year --pauses " + settings + " " + form)...)
+			if r.Code != 0 {
+				t.Fatalf("%s %s: %+v", settings, form, r)
+			}
+			out := strings.Join(strings.Fields(r.Out+r.Errors), " ")
+			for _, warning := range []string{release, lease, deadline} {
+				if got := strings.Count(out, warning); got != want[warning] {
+					t.Errorf("%s %s: %q appears %d times, want %d:\n%s",
+						settings, form, warning, got, want[warning], out)
+				}
+			}
+		}
+	}
+}
