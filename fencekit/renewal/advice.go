@@ -61,8 +61,9 @@ type Advice struct {
 	lengths               []length
 	samples               int
 	today                 *trial
-	tried                 []*Lease // by option
-	unsafeDeadline        bool     // the settings allow two leaders, either in force or as they were given
+	tried                 []*Lease      // by option
+	proposed              *trial        // the trial of Proposed, or nil
+	safeDeadline          time.Duration // the longest safe one for Lease; 0 unless the settings allow two leaders
 	adviceScope
 }
 
@@ -155,8 +156,10 @@ func (q Question) answer(samples int) (*Advice, error) {
 	a, asked := &Advice{Question: q, samples: samples}, q.lease()
 	a.Lease, a.Warnings = asked.InForce()
 	l := &a.Lease
-	longestDeadline := l.rules().longestDeadline
-	a.unsafeDeadline = l.overlaps() || longestDeadline != nil && asked.Deadline > longestDeadline(&asked)
+	// Some versions of a system correct the settings and others do not, so the given ones are checked too.
+	if limit := l.rules().longestDeadline; l.overlaps() || limit != nil && asked.Deadline > limit(&asked) {
+		a.safeDeadline = new(*l).lax(l.step()).Deadline
+	}
 	a.lengths = l.lengths()
 	pauses, repeatedPauses := distinct(slices.Concat(sliceutil.Map(q.Recordings, stopsOf), q.Stops))
 	outages, repeatedOutages := distinct(q.Outages)
@@ -174,7 +177,7 @@ func (q Question) answer(samples int) (*Advice, error) {
 	}
 	a.Doubts = a.doubts(proposed)
 	if proposed != nil && a.Doubts == nil {
-		a.Proposed = proposed.Lease
+		a.Proposed, a.proposed = proposed.Lease, proposed
 		a.add(proposed, a.asItIs(proposed, "proposed, "+Seconds(proposed.Lasts)))
 	}
 	a.Remarks = slices.Concat(repeatedPauses, repeatedOutages, a.remarks())

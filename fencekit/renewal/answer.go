@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/internal/lockspec"
 	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -132,11 +133,21 @@ func (a *Advice) notConsidered() string {
 		sentences = append(sentences, a.Lease.behavior().Assumes)
 	}
 	sentences = append(sentences, a.Lease.assumedTakeover())
-	if worker, over := a.Lease.rules().worker, a.Longest-a.LostFrom; worker != "" && over > 0 && a.Longest != never {
-		sentences = append(sentences, fmt.Sprintf("If %s keeps running during the longest pause, "+
-			"two leaders accept writes for up to %s, unless a watchdog resets the machine.", worker, Span(over)))
+	if a.Proposed == nil || a.Proposed.Lasts != a.Lease.Lasts { // otherwise the cautions have the same warning
+		sentences = append(sentences, a.workerWarning(a.today, "your current settings"))
 	}
 	return paragraph(sentences...)
+}
+
+// workerWarning returns a warning if the longest pause loses the lease of t while a separate process keeps working.
+// It refers to the settings as subject.
+func (a *Advice) workerWarning(t *trial, subject string) string {
+	worker, overlap := t.rules().worker, a.Longest-t.pauses.lost.quantile(0)
+	if worker == "" || overlap <= 0 || a.Longest == never {
+		return ""
+	}
+	return fmt.Sprintf("If %s keeps running during the longest pause, %s let two leaders accept writes for up to %s, "+
+		"unless a watchdog resets the machine.", worker, subject, Span(overlap))
 }
 
 // assumedOutages says which kind of outage the figures assume, and what the opposite kind gives.
@@ -186,7 +197,7 @@ func (a *Advice) Proposal() (text, price string) {
 		figure = "With these settings, the lease is lost " + ratetext.Often(then.Lost.High) + "."
 	}
 	text = "The proposed settings"
-	if same && !a.unsafeDeadline {
+	if same && a.safeDeadline == 0 {
 		text = "Your current settings"
 	}
 	if a.today.outages.canStop && then.Lost.High > 0 {
@@ -209,22 +220,26 @@ func (a *Advice) Proposal() (text, price string) {
 		text += " have the shortest timeouts that meet the target. " + figure
 	}
 	price = a.Proposed.price(&a.Lease, then.Leaderless, a.Options[0].Leaderless)
-	return paragraph(text, a.Proposed.extension()), paragraph(a.Proposed.destination(), price, a.cautions())
+	return paragraph(text, a.Proposed.extension()), paragraph(a.Proposed.destination(), price, lockspec.Cautions(a))
 }
 
 // cautions returns the warnings that must accompany the proposed settings, or "" if there are none.
 func (a *Advice) cautions() string {
+	if a.Proposed == nil {
+		return ""
+	}
 	var keep string
 	if a.shortensLease() {
 		keep = "Keep your longer lease unless you can rule out the causes that are not counted."
-		if a.unsafeDeadline {
-			keep += " If you keep it, you must shorten your deadline to prevent two leaders."
+		if a.safeDeadline > 0 {
+			keep += fmt.Sprintf(" If you keep it, use deadline %s and retry %s to prevent two leaders.",
+				Seconds(a.safeDeadline), Seconds(a.Lease.Retry))
 		}
 	}
-	return paragraph(keep, a.releaseWarning())
+	return paragraph(keep, a.releaseWarning(), a.workerWarning(a.proposed, "the proposed settings"))
 }
 
-func (a *Advice) shortensLease() bool { return a.Proposed != nil && a.Proposed.Lasts < a.Lease.Lasts }
+func (a *Advice) shortensLease() bool { return a.Proposed.Lasts < a.Lease.Lasts }
 
 // releaseWarning is like [Lease.releaseWarning] for the proposed settings. It also checks the current ones if the user
 // is advised to keep them.

@@ -20,7 +20,7 @@ import (
 
 // Advice says whether a lease holds, which settings to use, and what else would help.
 func Advice(p *renewal.Preset, a *renewal.Advice, command string) *document.Brief {
-	b := &document.Brief{Ran: adviceEvidence(p, a) + "; " + trace.Program, More: adviceMore(p, a)}
+	b := &document.Brief{Ran: adviceEvidence(p, a) + "; " + trace.Program, More: adviceMore(p, a), Command: command}
 	b.Answer, b.Detail = AdviceAnswer(p, a)
 	doubts := warningLines(slices.Concat(a.Warnings, a.Doubts))
 	for _, text := range recordingDoubts(a) {
@@ -54,7 +54,6 @@ func Advice(p *renewal.Preset, a *renewal.Advice, command string) *document.Brie
 	}
 	// The doubts could change the answer, so the table goes first. Half of a set of settings would be dangerous.
 	b.Body, b.More = []document.Block{doubts, settings, limits}, "--all compares the options."
-	b.Command = command
 	if a.Proposed != nil {
 		takeover := renewal.Span(a.Options[len(a.Options)-1].Leaderless)
 		text := "With the proposed settings, a takeover after a crash takes " + takeover + "."

@@ -212,7 +212,7 @@ func TestEveryFormWarnsAboutProposedSettings(t *testing.T) {
 	const (
 		release  = "option release-on-cancel."
 		lease    = "your longer lease"
-		deadline = "shorten your deadline"
+		deadline = "use deadline"
 	)
 	for settings, want := range map[string]map[string]int{
 		"long.csv":                     {release: 1},
