@@ -44,8 +44,8 @@ that you vary becomes the x axis.
 same seeds. With "--set lead=1h", the locks family simulates 3 clients that compete to be a long-running leader.
 
 A run hangs if it ends with a process waiting forever. The cost and speed of such a run are not measured. Tables and
-pictures show how many runs hung. Runs can hang only in families that check for endless waiting, such as mutex.
-An election that finds no leader violates a rule instead, and its messages are counted.`,
+pictures show how many runs hung. Only some families, such as mutex, report hung runs. An election that finds no
+leader is reported as a rule violation, and its messages are counted.`,
 		Example: `  fence costs mutex
   fence costs mutex --algorithms ricart-agrawala,token-ring -n 2..32 -o costs.png
   fence costs mutex -n 8 --set load=0.1 --set load=0.5 --set load=1
