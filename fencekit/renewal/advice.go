@@ -61,9 +61,11 @@ type Advice struct {
 	lengths               []length
 	samples               int
 	today                 *trial
-	tried                 []*Lease      // by option
-	proposed              *trial        // the trial of Proposed, or nil
-	safeDeadline          time.Duration // the longest safe one for Lease; 0 unless the settings allow two leaders
+	tried                 []*Lease // by option
+	proposed              *trial   // the trial of Proposed, or nil
+	// safeDeadline is the longest deadline that prevents two leaders with the length and retry period of Lease.
+	// It is 0 if the given settings are safe.
+	safeDeadline time.Duration
 	adviceScope
 }
 
@@ -156,7 +158,7 @@ func (q Question) answer(samples int) (*Advice, error) {
 	a, asked := &Advice{Question: q, samples: samples}, q.lease()
 	a.Lease, a.Warnings = asked.InForce()
 	l := &a.Lease
-	// Some versions of a system correct the settings and others do not, so the given ones are checked too.
+	// Patroni before 3.2 does not correct unsafe settings, so check the given settings as well as the corrected ones.
 	if limit := l.rules().longestDeadline; l.overlaps() || limit != nil && asked.Deadline > limit(&asked) {
 		a.safeDeadline = new(*l).lax(l.step()).Deadline
 	}

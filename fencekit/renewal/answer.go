@@ -133,21 +133,10 @@ func (a *Advice) notConsidered() string {
 		sentences = append(sentences, a.Lease.behavior().Assumes)
 	}
 	sentences = append(sentences, a.Lease.assumedTakeover())
-	if a.Proposed == nil || a.Proposed.Lasts != a.Lease.Lasts { // otherwise the cautions have the same warning
-		sentences = append(sentences, a.workerWarning(a.today, "your current settings"))
+	if a.Proposed == nil { // otherwise the cautions have this warning
+		sentences = append(sentences, a.workerWarning())
 	}
 	return paragraph(sentences...)
-}
-
-// workerWarning returns a warning if the longest pause loses the lease of t while a separate process keeps working.
-// It refers to the settings as subject.
-func (a *Advice) workerWarning(t *trial, subject string) string {
-	worker, overlap := t.rules().worker, a.Longest-t.pauses.lost.quantile(0)
-	if worker == "" || overlap <= 0 || a.Longest == never {
-		return ""
-	}
-	return fmt.Sprintf("If %s keeps running during the longest pause, %s let two leaders accept writes for up to %s, "+
-		"unless a watchdog resets the machine.", worker, subject, Span(overlap))
 }
 
 // assumedOutages says which kind of outage the figures assume, and what the opposite kind gives.
@@ -189,7 +178,7 @@ func (a *Advice) Proposal() (text, price string) {
 	if a.Proposed == nil {
 		return a.whyNoSettings(), ""
 	}
-	same, then := a.Proposed.Phrase() == a.Lease.Phrase(), a.Options[len(a.Options)-1]
+	same, then := a.keepsSettings(), a.Options[len(a.Options)-1]
 	figure := "They lose the lease at most " + ratetext.Often(then.Lost.High) + " (95 % confidence)."
 	if then.Lost.High == 0 {
 		figure = "Every job of the given length ends in time."
@@ -201,7 +190,7 @@ func (a *Advice) Proposal() (text, price string) {
 		text = "Your current settings"
 	}
 	if a.today.outages.canStop && then.Lost.High > 0 {
-		worst := a.try(a.Proposed, a.samples).withOutages(unreachable).allLosses().interval()
+		worst := a.proposed.withOutages(unreachable).allLosses().interval()
 		figure = "With either kind of outage, they lose the lease at most " + ratetext.Often(worst.High) +
 			" (95 % confidence)."
 	}
@@ -221,37 +210,6 @@ func (a *Advice) Proposal() (text, price string) {
 	}
 	price = a.Proposed.price(&a.Lease, then.Leaderless, a.Options[0].Leaderless)
 	return paragraph(text, a.Proposed.extension()), paragraph(a.Proposed.destination(), price, lockspec.Cautions(a))
-}
-
-// cautions returns the warnings that must accompany the proposed settings, or "" if there are none.
-func (a *Advice) cautions() string {
-	if a.Proposed == nil {
-		return ""
-	}
-	var keep string
-	if a.shortensLease() {
-		keep = "Keep your longer lease unless you can rule out the causes that are not counted."
-		if a.safeDeadline > 0 {
-			keep += fmt.Sprintf(" If you keep it, use deadline %s and retry %s to prevent two leaders.",
-				Seconds(a.safeDeadline), Seconds(a.Lease.Retry))
-		}
-	}
-	return paragraph(keep, a.releaseWarning(), a.workerWarning(a.proposed, "the proposed settings"))
-}
-
-func (a *Advice) shortensLease() bool { return a.Proposed.Lasts < a.Lease.Lasts }
-
-// releaseWarning is like [Lease.releaseWarning] for the proposed settings. It also checks the current ones if the user
-// is advised to keep them.
-func (a *Advice) releaseWarning() string {
-	if a.Proposed == nil {
-		return ""
-	}
-	warning := a.Proposed.releaseWarning("the proposed settings")
-	if warning == "" && a.shortensLease() {
-		return a.Lease.releaseWarning("your current settings")
-	}
-	return warning
 }
 
 // extension says who must renew a lease whose library does not do so by default.
@@ -315,9 +273,6 @@ func (l *Lease) price(current *Lease, takeover, currentTakeover time.Duration) s
 	if l.MaxSection != current.MaxSection {
 		text += fmt.Sprintf(". A consumer that hangs keeps its partitions for %s, instead of %s", Span(l.MaxSection),
 			Span(current.MaxSection))
-	}
-	if l.Deadline < current.Deadline {
-		text += ". The shorter deadline survives " + upTo("outage", l.survivedOutage(unreachable))
 	}
 	spare := l.Lasts - l.worksCutOff()
 	if l.Deadline > 0 && (current.overlaps() || spare < current.Lasts-current.worksCutOff()) {

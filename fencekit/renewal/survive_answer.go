@@ -155,16 +155,21 @@ func (l *Lease) alternative() string {
 		" while the job runs. To test that, add --retry " + textutil.Duration(l.Lasts/4) + "."
 }
 
-// releaseWarning returns a warning if ReleaseOnCancel is off and would allow two leaders, and "" otherwise. The
-// warning refers to the settings as subject.
-func (l *Lease) releaseWarning(subject string) string {
+// overlapsOnRelease reports whether ReleaseOnCancel is off, and would allow two leaders if it were on.
+func (l *Lease) overlapsOnRelease() bool {
 	other := *l
 	other.ClientOption = l.behavior().Option
-	if other.overlaps() && other.releaseWait() > l.releaseWait() {
-		return "If your code sets ReleaseOnCancel, " + subject + " allow two leaders at once. In that case, " +
-			"run advise with --client-option " + other.ClientOption + "."
+	return other.overlaps() && other.releaseWait() > l.releaseWait()
+}
+
+// releaseWarning returns a warning if turning on ReleaseOnCancel would allow two leaders, and "" otherwise. The
+// subject is a plural phrase that names the settings, such as "the proposed settings".
+func (l *Lease) releaseWarning(subject string) string {
+	if !l.overlapsOnRelease() {
+		return ""
 	}
-	return ""
+	return "If your code sets ReleaseOnCancel, " + subject + " allow two leaders at once. " +
+		"To get safe settings, add --client-option " + l.behavior().Option + "."
 }
 
 func (s *Survival) notes() []string {

@@ -40,6 +40,9 @@ type system struct {
 	describes   func(*Lease) bool   // false for a lease that flags have made into one of another kind; nil is true
 	rejects     func(*Lease) string // why a value is out of its range, or ""
 
+	// The system's names for the deadline and the retry period. They are empty if the generic names are clear.
+	deadlineName, retryName string
+
 	notices    time.Duration // how long a holder with a deadline goes on after a pause, if not for its deadline
 	worker     string        // the process that does the work, if another process holds the lease
 	relations  func(*Lease, *lines)

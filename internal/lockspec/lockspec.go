@@ -152,7 +152,8 @@ func (m *Mark) carried() *Behavior { return m.behavior }
 // Of returns the Behavior that a value carries, or nil.
 func Of(value interface{ carried() *Behavior }) *Behavior { return value.carried() }
 
-// A Scope lets public advice that embeds it carry the sentences that even the shortest screen must show.
+// A Scope holds the sentences that even the shortest screen must show. renewal.Advice embeds it, so that other
+// packages can read them without a new exported field.
 type Scope struct{ notCounted, cautions string }
 
 // NewScope returns a Scope with the results of [NotCounted] and [Cautions].

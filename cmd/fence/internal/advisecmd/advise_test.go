@@ -208,22 +208,41 @@ func TestEveryFormWarnsAboutProposedSettings(t *testing.T) {
 	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	WriteFile(t, "long.csv", "# recorded: 35040h\npause_s\n1\n27\n")
+	WriteFile(t, "rare.csv", "# recorded: 87600h\npause_s\n1\n27\n")
 	WriteFile(t, "short.csv", "# recorded: 35040h\nduration_s\n1\n2\n")
 	const (
 		release  = "option release-on-cancel."
 		lease    = "your longer lease"
 		deadline = "use deadline"
+		both     = "the current and proposed"
+		all      = "all the settings above"
+		outages  = "survives outages below"
+		timeout  = "use retry_timeout 41 s and loop_wait 8 s"
+		// A pause of 27 s can begin 10 s after a renewal, so it outlasts a lease of 30 s by 7 s.
+		current  = " 7 s with your current"
+		proposed = "17 s with the proposed"
+		// Patroni corrects loop_wait to 1 s if the lease is 20 s.
+		unchanged = "8 s with these settings"
+		corrected = "8 s with your current lease and loop_wait 1 s"
 	)
+	warnings := []string{release, lease, deadline, both, all, outages, timeout, current, proposed, unchanged, corrected}
 	for settings, want := range map[string]map[string]int{
-		"long.csv":                     {release: 1},
-		"long.csv --outages short.csv": {release: 1},
-		"long.csv --client-option=release-on-cancel":           {},
-		"long.csv --preset openshift --lease 241s":             {lease: 1},
-		"long.csv --lease 90s --deadline 85s --retry 10s":      {release: 1, lease: 1, deadline: 1},
-		"long.csv --preset patroni --lease 90s --deadline 40s": {lease: 1},
-		"long.csv --preset patroni --lease 90s --deadline 41s": {lease: 1, deadline: 1},
+		"long.csv":                     {release: 1, both: 1},
+		"long.csv --outages short.csv": {release: 1, both: 1},
+		"long.csv --client-option=release-on-cancel":      {},
+		"long.csv --preset openshift --lease 241s":        {lease: 1, outages: 1},
+		"long.csv --lease 90s --deadline 85s --retry 10s": {release: 1, all: 1, lease: 1, deadline: 1, outages: 1},
+		// A release takes half the deadline, so the longest safe deadline is 53 s.
+		"long.csv --lease 90s --deadline 54s --retry 10s":      {release: 1, both: 1, lease: 1, outages: 1},
+		"long.csv --lease 90s --deadline 53s --retry 10s":      {release: 1, lease: 1, outages: 1},
+		"long.csv --preset patroni --lease 90s --deadline 40s": {lease: 1, outages: 1},
+		"long.csv --preset patroni --lease 90s --deadline 41s": {lease: 1, timeout: 1, outages: 1},
+		"long.csv --preset patroni":                            {current: 1},
+		"rare.csv --preset patroni":                            {lease: 1, current: 1, proposed: 1, outages: 1},
+		"rare.csv --preset patroni --lease 20s":                {unchanged: 1},
+		"long.csv --preset patroni --lease 20s":                {corrected: 1},
 		// With the option, the proposal is safe, but the current settings are not.
-		"short.csv --retry 500ms": {release: 1, lease: 1},
+		"short.csv --retry 500ms": {release: 1, lease: 1, outages: 1},
 	} {
 		for _, form := range []string{"--brief", "--all", "-f csv"} {
 			r := Fence(Words("advise --target 1/year --pauses " + settings + " " + form)...)
@@ -231,7 +250,7 @@ func TestEveryFormWarnsAboutProposedSettings(t *testing.T) {
 				t.Fatalf("%s %s: %+v", settings, form, r)
 			}
 			out := strings.Join(strings.Fields(r.Out+r.Errors), " ")
-			for _, warning := range []string{release, lease, deadline} {
+			for _, warning := range warnings {
 				if got := strings.Count(out, warning); got != want[warning] {
 					t.Errorf("%s %s: %q appears %d times, want %d:\n%s",
 						settings, form, warning, got, want[warning], out)
