@@ -66,6 +66,8 @@ type Advice struct {
 	// safeDeadline is the longest deadline that prevents two leaders with the length and retry period of Lease.
 	// It is 0 if the given settings are safe.
 	safeDeadline time.Duration
+	// given holds the settings before the system corrects them. Patroni before 3.2 uses them unchanged.
+	given *Lease
 	adviceScope
 }
 
@@ -158,8 +160,8 @@ func (q Question) answer(samples int) (*Advice, error) {
 	a, asked := &Advice{Question: q, samples: samples}, q.lease()
 	a.Lease, a.Warnings = asked.InForce()
 	l := &a.Lease
-	// Patroni before 3.2 does not correct unsafe settings, so check the given settings as well as the corrected ones.
-	if limit := l.rules().longestDeadline; l.overlaps() || limit != nil && asked.Deadline > limit(&asked) {
+	a.given = &asked
+	if l.overlaps() || a.unsafeAsGiven() {
 		a.safeDeadline = new(*l).lax(l.step()).Deadline
 	}
 	a.lengths = l.lengths()
@@ -183,7 +185,7 @@ func (q Question) answer(samples int) (*Advice, error) {
 		a.add(proposed, a.asItIs(proposed, "proposed, "+Seconds(proposed.Lasts)))
 	}
 	a.Remarks = slices.Concat(repeatedPauses, repeatedOutages, a.remarks())
-	a.adviceScope = lockspec.NewScope(a.notCounted(), a.cautions())
+	a.adviceScope = lockspec.NewScope(a.unsafeHeadline(), a.notCounted(), a.cautions())
 	return a, nil
 }
 

@@ -4,7 +4,26 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+	"time"
 )
+
+// unsafeHeadline returns the first line of the advice if the current settings allow two leaders without a pause.
+// Otherwise it returns "".
+func (a *Advice) unsafeHeadline() string {
+	switch {
+	case a.Lease.overlaps():
+		return "Unsafe: your settings let two replicas lead at once, even without a pause."
+	case a.unsafeAsGiven():
+		return "Unsafe: before Patroni 3.2, your settings may let two replicas lead at once."
+	}
+	return ""
+}
+
+// unsafeAsGiven reports whether the given settings are unsafe in a version that does not correct them.
+func (a *Advice) unsafeAsGiven() bool {
+	safeTTL := a.Lease.rules().safeTTL
+	return safeTTL != nil && safeTTL(a.given) > a.given.Lasts
+}
 
 // cautions returns the warnings that must accompany the proposed settings, or "" if there are none.
 //
@@ -21,13 +40,15 @@ func (a *Advice) shortensLease() bool { return a.Proposed.Lasts < a.Lease.Lasts 
 
 func (a *Advice) keepsSettings() bool { return a.Proposed.Phrase() == a.Lease.Phrase() }
 
+func (a *Advice) deadlineName() string { return cmp.Or(a.Lease.rules().deadlineName, "deadline") }
+
 // shorterDeadlineWarning says which outages the proposed deadline survives. It returns "" unless that deadline is
 // shorter than the current one.
 func (a *Advice) shorterDeadlineWarning() string {
 	if a.Proposed.Deadline >= a.Lease.Deadline {
 		return ""
 	}
-	return "The shorter " + cmp.Or(a.Lease.rules().deadlineName, "deadline") + " survives " +
+	return "The shorter " + a.deadlineName() + " survives " +
 		upTo("outage", a.Proposed.survivedOutage(unreachable)) + "."
 }
 
@@ -36,12 +57,15 @@ func (a *Advice) shorterLeaseWarning() string {
 	if !a.shortensLease() {
 		return ""
 	}
-	text := "Keep your longer lease unless you can rule out the causes that are not counted."
+	keep := "lease"
+	if a.safeDeadline == 0 && a.Proposed.Deadline < a.Lease.Deadline {
+		keep += " and " + a.deadlineName()
+	}
+	text := "Keep your longer " + keep + " unless you can rule out the causes that are not counted."
 	if a.safeDeadline > 0 {
-		rules := a.Lease.rules()
 		text += fmt.Sprintf(" If you keep it, use %s %s and %s %s, so that a disconnected leader stops in time.",
-			cmp.Or(rules.deadlineName, "deadline"), Seconds(a.safeDeadline),
-			cmp.Or(rules.retryName, "retry"), Seconds(a.Lease.Retry))
+			a.deadlineName(), Seconds(a.safeDeadline),
+			cmp.Or(a.Lease.rules().retryName, "retry"), Seconds(a.Lease.Retry))
 	}
 	return text
 }
@@ -79,8 +103,9 @@ func (a *Advice) workerWarning() string {
 		}
 	}
 	current := "your current settings"
-	if a.safeDeadline > 0 { // Patroni corrects unsafe settings, and the overlap depends on the corrected retry period
-		current = "your current lease and " + a.Lease.rules().retryName + " " + Seconds(a.Lease.Retry)
+	corrected := a.given.Lasts < a.Lease.Lasts || a.given.Retry.Truncate(time.Second) > a.Lease.Retry
+	if corrected {
+		current += " since Patroni 3.2"
 	}
 	switch {
 	case a.Proposed == nil:
@@ -91,9 +116,12 @@ func (a *Advice) workerWarning() string {
 		check(a.proposed, "the proposed settings")
 		check(a.today, current)
 	}
+	if corrected {
+		check(a.try(a.given, a.samples), "your current settings before Patroni 3.2")
+	}
 	if overlaps == nil {
 		return ""
 	}
 	return fmt.Sprintf("If %s keeps running during the longest pause and no watchdog resets the machine, "+
-		"two leaders accept writes. That lasts up to %s.", worker, strings.Join(overlaps, " and "))
+		"two leaders accept writes. That lasts up to %s.", worker, strings.Join(overlaps, ", and "))
 }

@@ -42,6 +42,8 @@ type system struct {
 
 	// The system's names for the deadline and the retry period. They are empty if the generic names are clear.
 	deadlineName, retryName string
+	// safeTTL returns the shortest safe lease. It is set only for Patroni, whose older versions do not apply grant.
+	safeTTL func(*Lease) time.Duration
 
 	notices    time.Duration // how long a holder with a deadline goes on after a pause, if not for its deadline
 	worker     string        // the process that does the work, if another process holds the lease

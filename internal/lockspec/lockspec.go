@@ -154,12 +154,15 @@ func Of(value interface{ carried() *Behavior }) *Behavior { return value.carried
 
 // A Scope holds the sentences that even the shortest screen must show. renewal.Advice embeds it, so that other
 // packages can read them without a new exported field.
-type Scope struct{ notCounted, cautions string }
+type Scope struct{ unsafe, notCounted, cautions string }
 
-// NewScope returns a Scope with the results of [NotCounted] and [Cautions].
-func NewScope(notCounted, cautions string) Scope { return Scope{notCounted, cautions} }
+// NewScope returns a Scope with the results of [Unsafe], [NotCounted] and [Cautions].
+func NewScope(unsafe, notCounted, cautions string) Scope { return Scope{unsafe, notCounted, cautions} }
 
 func (s *Scope) scope() *Scope { return s }
+
+// Unsafe returns the headline for current settings that allow two leaders without a pause, or "" if they do not.
+func Unsafe(advice interface{ scope() *Scope }) string { return advice.scope().unsafe }
 
 // NotCounted returns the sentence that lists the faults which advice did not count.
 func NotCounted(advice interface{ scope() *Scope }) string { return advice.scope().notCounted }

@@ -27,20 +27,14 @@ func AdviceAnswer(p *renewal.Preset, a *renewal.Advice) (answer, doubt string) {
 			doubt = "The holder is suspended about " + ratetext.Often(suspensions) + ", and then goes on. " + doubt
 		}
 	}
-	if allowsTwoLeaders(&a.Lease) {
-		return "Unsafe: these settings let two replicas lead at once, even without a pause.",
-			strings.TrimSpace(answer + " " + doubt)
+	if unsafe := lockspec.Unsafe(a); unsafe != "" {
+		return unsafe, strings.TrimSpace(answer + " " + doubt)
 	}
 	return answer, doubt
 }
 
 func behaviorOf(l *renewal.Lease) *lockspec.Behavior {
 	return cmp.Or(lockspec.Of(l), new(lockspec.Behavior)).With(l.ClientOption)
-}
-
-// allowsTwoLeaders reports whether a leader that is cut off works until its lease has ended.
-func allowsTwoLeaders(l *renewal.Lease) bool {
-	return l.Deadline > 0 && l.Retry+l.Deadline+l.Timeout+behaviorOf(l).ReleaseWait(l.Deadline) >= l.Lasts
 }
 
 // lossAnswer says how often a lease is lost.

@@ -3,6 +3,7 @@ package advisecmd_test
 import (
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -137,7 +138,7 @@ func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 	WriteFile(t, "slow.csv", "# recorded: 35040h\napiserver_latency_s\n5\n")
 	WriteFile(t, "jobs.csv", "# recorded: 8760h\nduration_s\n60\n2000\n")
 	for args, want := range map[string]string{
-		"--lease 11s --pauses calm.csv": "Unsafe: these settings let two replicas lead at once",
+		"--lease 11s --pauses calm.csv": "Unsafe: your settings let two replicas lead at once",
 		"--lease 11s":                   "Unsafe: two replicas can lead at once.",
 		"--lease 15s,30s":               "The replicas have different leases. The holder's lease is the one that counts",
 		"--preset kafka --section 6m --pauses calm.csv": "Kafka's lease is lost about 88,000 times a year. " +
@@ -223,7 +224,7 @@ func TestEveryFormWarnsAboutProposedSettings(t *testing.T) {
 		proposed = "17 s with the proposed"
 		// Patroni corrects loop_wait to 1 s if the lease is 20 s.
 		unchanged = "8 s with these settings"
-		corrected = "8 s with your current lease and loop_wait 1 s"
+		corrected = "8 s with your current settings since Patroni 3.2"
 	)
 	warnings := []string{release, lease, deadline, both, all, outages, timeout, current, proposed, unchanged, corrected}
 	for settings, want := range map[string]map[string]int{
@@ -255,6 +256,39 @@ func TestEveryFormWarnsAboutProposedSettings(t *testing.T) {
 					t.Errorf("%s %s: %q appears %d times, want %d:\n%s",
 						settings, form, warning, got, want[warning], out)
 				}
+			}
+		}
+	}
+}
+
+// Patroni before 3.2 uses unsafe settings as given, so the corrected settings understate the risk.
+func TestAdviceCoversPatroniThatDoesNotCorrectSettings(t *testing.T) {
+	testenv.Slow(t)
+	t.Chdir(t.TempDir())
+	WriteFile(t, "pauses.csv", "# recorded: 35040h\npause_s\n1\n27\n")
+	overlapBefore := regexp.MustCompile(`(\S+) s with your current settings before`)
+	for settings, want := range map[string]struct {
+		unsafe  bool
+		overlap string // 27 s + loop_wait - ttl, or "" if Patroni corrects neither
+	}{
+		"--deadline 10s":                        {false, ""},
+		"--deadline 10.5s --retry 9s":           {false, ""},
+		"--deadline 11s":                        {true, "7"},
+		"--deadline 25s":                        {true, "7"},
+		"--lease 15s --deadline 5s":             {true, "22"},
+		"--lease 15s --deadline 5s --retry 5s":  {false, "17"},
+		"--lease 20s --deadline 2s --retry 16s": {false, "23"},
+	} {
+		for _, flags := range []string{"--all", "--target 1/year --brief"} {
+			r := Fence(Words("advise --preset patroni --pauses pauses.csv " + settings + " " + flags)...)
+			out := strings.Join(strings.Fields(r.Out), " ")
+			var overlap string
+			if match := overlapBefore.FindStringSubmatch(out); match != nil {
+				overlap = match[1]
+			}
+			headline, reason := strings.HasPrefix(out, "Unsafe"), strings.Contains(out, "above ttl")
+			if r.Code != 0 || headline != want.unsafe || reason != want.unsafe || overlap != want.overlap {
+				t.Errorf("%s %s: want %+v, got %+v", settings, flags, want, r)
 			}
 		}
 	}
