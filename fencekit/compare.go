@@ -181,7 +181,7 @@ func CompareMargins(ctx context.Context, e Experiment, margins []time.Duration) 
 		return curves, err
 	}
 	all, err := frame.Concat(curves, references)
-	return evidence.Described(all, curves.Caption()), err
+	return evidence.Described(all, evidence.WithoutCaveats(curves).Caption()), err
 }
 
 // referencePostures returns the postures that a margin is compared with.

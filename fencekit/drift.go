@@ -75,6 +75,7 @@ func Drift(ctx context.Context, e Experiment, ppm []float64) (frame.Frame, error
 		clocks := &rows[of[i].combination]
 		return e.Parts == nil && clocks.e.Params.Sources&lease.Steps == 0 && (clocks.rate >= 0 || of[i].index > 0)
 	})
+	f = e.withCaveats(f, func(i int) setup { return setup{&rows[of[i].combination].e, lease.Unprotected} })
 	published := lease.Default()
 	e.Params.Sources, e.Params.Drift, e.Params.Margin = published.Sources, published.Drift, published.Margin
 	return evidence.Described(f, e.caption(err)+"; every row sets its own sources, drift and margin"), err

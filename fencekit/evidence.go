@@ -18,7 +18,9 @@ func (e *Experiment) withEvidence(f frame.Frame, rows []row, stopped error) fram
 	f = evidence.Described(f, e.asRun(rows, stopped).caption(stopped))
 	f = evidence.Add(f, usedParameters(sliceutil.Map(rows, func(r row) *Experiment { return r.experiment })))
 	f = f.WithNotes(func(i int) []frame.Note { return e.rowNotes(rows[i].experiment, int(rows[i].sums.Trials)) })
-	f = e.withCounterNotes(f, func(i int) (setup, *setup) { return rows[i].setup, rows[i].baselineSetup })
+	f = e.withExactNotes(f, func(i int) (setup, *setup) { return rows[i].setup, rows[i].baselineSetup })
+	f = e.withCaveats(f, func(i int) setup { return rows[i].setup })
+	f = e.withDamageNotes(f, func(i int) []frame.Note { return evidence.CaveatNotes(rows[i].caveats()...) }, nil)
 	f = tailcaveat.WithBasisNotes(evidence.FromColumns(f, nil))
 	return evidence.WithRecordingBounds(f, f.Columns()...)
 }
@@ -29,9 +31,12 @@ func (e *Experiment) withTrialEvidence(f frame.Frame, combinations []Experiment,
 	f = evidence.Add(evidence.Described(f, e.caption(stopped)), e.rowNotes(e, e.Trials)...)
 	ran := sliceutil.Map(sliceutil.UpTo(len(combinations)), func(i int) *Experiment { return &combinations[i] })
 	f = evidence.Add(f, usedParameters(ran))
-	return e.withCounterNotes(f, func(i int) (setup, *setup) {
-		return setup{&combinations[of[i].combination], e.Postures[of[i].index]}, nil
-	})
+	setupOf := func(i int) setup { return setup{&combinations[of[i].combination], e.Postures[of[i].index]} }
+	if e.isRare() {
+		f = evidence.Add(f, evidence.CaveatNotes(evidence.Caveat{
+			Fact: "these trials have far more faults than a real system, and count only with their weights"})...)
+	}
+	return e.withCaveats(e.withExactNotes(f, func(i int) (setup, *setup) { return setupOf(i), nil }), setupOf)
 }
 
 // usedParameters returns the note that lists the parameters which have an effect in some combination.
@@ -53,9 +58,6 @@ func usedParameters(combinations []*Experiment) frame.Note {
 // rowNotes returns the notes that concern every cell of a row, given the combination that it ran.
 func (e *Experiment) rowNotes(combination *Experiment, trials int) []frame.Note {
 	notes := evidence.Repetitions(trials, "trial", e.Seed)
-	if e.isRare() {
-		notes = append(notes, evidence.Doubt(evidence.Tails, tailcaveat.AssumedTails, 0))
-	}
 	if p := &combination.Params; p.PauseRate > 0 && p.PauseRate == p.Pause.Rate() { // a recording has changed the rate
 		text := fmt.Sprintf("pauses from %v occur at the recorded rate, %.3g times an hour", p.Pause, 3600*p.PauseRate)
 		notes = append(notes, frame.Note{Kind: evidence.Summary, Text: text})
@@ -75,31 +77,4 @@ func unrecordedPerHour(p *lease.Params) float64 {
 	hold := p.Work.Of(p.Lease).MeanUpTo(p.Lease) + p.Gap
 	betweenGrants := max(1, hold, (hold+p.Think.MeanUpTo(p.Horizon))/time.Duration(p.Clients))
 	return share / betweenGrants.Hours()
-}
-
-// withCounterNotes marks the zeros by construction, and the other damage if the horizon lowers it. ran is as in
-// withExactNotes.
-func (e *Experiment) withCounterNotes(f frame.Frame, ran func(row int) (own setup, baseline *setup)) frame.Frame {
-	f = e.withExactNotes(f, ran)
-	if e.horizonNotes == nil {
-		return f
-	}
-	estimates := slices.Clone(e.metrics())
-	for _, k := range damage {
-		estimates = append(estimates, e.columnsOf(k)...)
-	}
-	// Notes returns a copy, which is costly in a large grid unless the other notes are dropped first.
-	exact := f.WithoutNotes(func(n frame.Note) bool { return n != evidence.ExactNote() })
-	for _, c := range evidence.Columns(exact) {
-		if c.Role().Kind != frame.RoleDifference && !slices.Contains(estimates, c.Name) {
-			continue
-		}
-		f = f.WithNotes(func(row int) []frame.Note {
-			if len(c.Notes(row)) > 0 {
-				return nil
-			}
-			return e.horizonNotes
-		}, c.Name)
-	}
-	return f
 }

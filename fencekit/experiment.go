@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"fence/fencekit/frame"
 	"fence/fencekit/internal/usermodel"
 	"fence/fencekit/lease"
 	"fence/fencekit/sweep"
@@ -56,8 +55,8 @@ type Experiment struct {
 	automatic bool // weighted trials stop when they have enough hits, and Trials is their limit
 
 	single bool // only one run is wanted, so replaced Parts get no pilot
-	// horizonNotes holds what the check of the horizon found, for the cells of the result.
-	horizonNotes []frame.Note
+	// horizonCaveats holds what the check of the horizon found, for the cells of the result.
+	horizonCaveats []horizonCaveat
 
 	settled bool // Params.End is chosen and reported; set only in the copy that a function of this package runs
 }

@@ -77,7 +77,6 @@ func GridWith(ctx context.Context, e Experiment, opt GridOptions, axes ...Axis) 
 	if err := d.settle(ctx, &e); err != nil {
 		return frame.Frame{}, err
 	}
-	notes = append(notes, e.variedRecordingNotes(d.combinations)...)
 	leadColumns := func(of []rowID) []frame.Column {
 		return sliceutil.Map(axes, func(x Axis) frame.Column { return x.column(d.combinations, of) })
 	}

@@ -104,7 +104,7 @@ func (d *design) eachTrial(ctx context.Context, e *Experiment,
 		cut.add(&r.outcome.counts[r.source])
 	}
 	if !e.isRare() { // boosted trials have far too many such holds
-		e.warnUnfinished(cut)
+		e.warnUnfinishedTrials(cut)
 	}
 	posture := frame.ColumnOf("posture", of, func(at rowID) string { return e.Postures[at.index].Name })
 	seeds := frame.ColumnOf("seed", rows, func(r trialRow) int64 { return r.seed })

@@ -48,8 +48,8 @@ func run(ctx context.Context, groups []group) (rows []row, of []rowID, err error
 		}
 	}
 	groups[0].e.warnUnfinished(unfinishedIn(rows))
-	groups[0].e.warnOfEndlessHolds(rows)
-	groups[0].e.warnOfUnreached(rows)
+	groups[0].e.warnAfterRun(endlessHolds(rows))
+	groups[0].e.warnAfterRun(unreachedCaveats(rows))
 	return rows, of, err
 }
 

@@ -8,10 +8,10 @@ import (
 	"math"
 	"slices"
 
-	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/sweep"
 	"fence/internal/evidence"
+	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
 
@@ -26,21 +26,6 @@ type HorizonCheck struct {
 	Note string
 	// Warnings describe results that are wrong because the horizon is too short.
 	Warnings []string
-}
-
-// notes returns the check as notes for the cells that count damage. several is true if it covers several combinations.
-func (c HorizonCheck) notes(several bool) (notes []frame.Note) {
-	if c.Note != "" {
-		notes = append(notes, evidence.Doubt(evidence.Horizon, c.Note, 0))
-	}
-	prefix := "warning: "
-	if several {
-		prefix = "warning about some rows of the sweep: "
-	}
-	for _, text := range c.Warnings {
-		notes = append(notes, evidence.Doubt(evidence.Warning, prefix+text, 0))
-	}
-	return notes
 }
 
 // ChooseEnd replaces [lease.EndAuto] in e.Params.End by the rule that [Compare] would use. Every function that runs an
@@ -79,12 +64,21 @@ func (e *Experiment) settle(ctx context.Context, combinations ...*Experiment) er
 	if e.settled {
 		return nil
 	}
-	check, err := e.checkHorizon(ctx, combinations)
+	check, caveats, err := e.checkHorizon(ctx, combinations)
 	if err != nil {
 		return e.interrupted(ctx, 0, err)
 	}
 	e.Params.End, e.settled = check.End, true
-	e.horizonNotes = check.notes(len(combinations) > 1)
+	for _, c := range caveats {
+		check.Warnings = append(check.Warnings, c.String())
+	}
+	switch {
+	case check.Note != "":
+		caveats = append(caveats, biasCaveats(check.Note)...)
+	case check.End == lease.EndCut && e.replay == nil && allPublished(combinations):
+		caveats = append(caveats, publishedBias)
+	}
+	e.horizonCaveats = caveats
 	e.report(check)
 	return nil
 }
@@ -122,50 +116,49 @@ func (e *Experiment) report(check HorizonCheck) {
 	}
 }
 
-// checkHorizon returns the rule for some combinations, with its note and warnings.
-func (e *Experiment) checkHorizon(ctx context.Context, combinations []*Experiment) (HorizonCheck, error) {
+// checkHorizon returns the rule for some combinations with its note, and the caveats that become its warnings.
+func (e *Experiment) checkHorizon(ctx context.Context, combinations []*Experiment) (check HorizonCheck,
+	caveats []horizonCaveat, err error) {
 	asked := e.Params.End
 	if e.isRare() {
 		asked = lease.EndFinish
 	}
-	check := HorizonCheck{End: lease.EndCut}
+	check = HorizonCheck{End: lease.EndCut}
 	if asked == lease.EndFinish {
 		check.End = asked
 	}
 	if e.replay != nil || asked == lease.EndCut && e.OnHorizon == nil {
-		return check, nil
+		return check, nil, nil
 	}
-	check.Warnings = faultWarnings(combinations)
+	caveats = faultCaveats(combinations)
 	pilots, several := pilotsOf(combinations), len(combinations) > 1
 	if e.Trials > 1 { // a single run is looked at, and has no rates
-		check.Warnings = append(check.Warnings, startWarnings(ctx, combinations, pilots)...)
+		caveats = append(caveats, startCaveats(ctx, combinations, pilots)...)
 	}
 	canFinish := !ignoresFinish(ctx, combinations[0])
 	if asked == lease.EndFinish && canFinish {
-		return check, nil
+		return check, caveats, nil
 	}
 	check.End = lease.EndCut
 	worst, b, err := worstPilot(ctx, pilots, e.Workers)
 	switch {
 	case err != nil || worst == nil && canFinish:
-		return check, err
 	case b.decides && canFinish && asked == lease.EndAuto:
 		check.End = lease.EndFinish
-		return check, nil
 	case !canFinish && (b.decides || asked == lease.EndFinish):
-		check.Warnings = append(check.Warnings, "Parts.Serve does not finish holds. "+b.describe(several)+
-			"; use a longer horizon")
+		caveats = append(caveats, caveatIn(nil, "Parts.Serve does not finish holds. "+b.describe(several), longerRun))
 	case b.decides:
-		check.Warnings = append(check.Warnings, "end = cut. "+b.describe(several)+
-			"; use end = finish or a longer horizon")
+		caveats = append(caveats, caveatIn(nil, b.describe(several), "use end = finish or a longer horizon"))
 	case e.OnHorizon != nil:
 		b, err = worst.run(ctx, true)
 		if canFinish && b.late > 0.01 {
 			check.Note = b.describe(several)
 		}
 	}
-	return check, err
+	return check, caveats, err
 }
+
+const longerRun = "use a longer horizon"
 
 // errDecided stops the pilots.
 var errDecided = errors.New("decided")
@@ -209,15 +202,15 @@ func (b bias) describe(several bool) string {
 	} else if several {
 		about = "up to about"
 	}
-	return fmt.Sprintf("%s %.0f %% of the %s are not counted%s, because each trial stops at a time limit",
-		textutil.Capitalize(about), max(0, 100*size), what, where)
+	return fmt.Sprintf("%s %.0f %% of the %s are not counted%s", textutil.Capitalize(about), max(0, 100*size), what,
+		where) + timeLimit
 }
 
 // finishedNote is the part of a caption that names the rule [lease.EndFinish].
 const finishedNote = "with “end finish”, holds that begin before the horizon run to their end"
 
-// perTrialNote returns the part of a caption that says how to read the rows of a finished table. It warns if their
-// counts per trial are not comparable, if holds are still cut off, or if the start of a run biases the results.
+// perTrialNote returns the part of a caption that says how to read the rows of a finished table. It is empty unless
+// their counts per trial are not comparable.
 func (e *Experiment) perTrialNote(rows []row) string {
 	if e.Params.End != lease.EndFinish {
 		return ""
@@ -227,22 +220,14 @@ func (e *Experiment) perTrialNote(rows []row) string {
 		holds := r.sums.Sum[lease.Attempts] / float64(r.sums.Trials)
 		least, most = min(least, holds), max(most, holds)
 	}
-	var notes []string
 	if most > float64(1.05*least) {
-		notes = append(notes, "longer holds mean fewer writes per trial, so compare the rates per write")
+		return "longer holds mean fewer writes per trial, so compare the rates per write"
 	}
-	if unfinishedIn(rows).holds > 0 {
-		notes = append(notes, "some holds outlast the longest possible trial, "+
-			"and are included only in the confidence intervals")
-	}
-	if anyParams(rows, hasInfiniteMean) {
-		notes = append(notes, infiniteMeanNote)
-	}
-	if anyParams(rows, hasLongStalls) {
-		notes = append(notes, longStallsNote)
-	}
-	return joinNotes(notes)
+	return ""
 }
+
+var unfinishedHolds = evidence.Caveat{Remedy: longerRun,
+	Fact: "some holds outlast the longest possible trial, and are included only in the confidence intervals"}
 
 // warnUnfinished reports the holds that a finishing experiment has still cut off.
 func (e *Experiment) warnUnfinished(u unfinished) {
@@ -253,6 +238,22 @@ func (e *Experiment) warnUnfinished(u unfinished) {
 		"unlocked or aborted writes were counted, and each of these holds would add another; use a longer horizon",
 		grouped(int(u.holds)), grouped(int(u.beside)))
 	e.report(HorizonCheck{End: lease.EndFinish, Warnings: []string{text}})
+}
+
+// warnUnfinishedTrials is like warnUnfinished, and also gives the caveat to all rows of a table of single trials.
+func (e *Experiment) warnUnfinishedTrials(u unfinished) {
+	e.warnUnfinished(u)
+	if e.Params.End == lease.EndFinish && u.holds > 0 {
+		e.horizonCaveats = append(slices.Clip(e.horizonCaveats),
+			caveatIn(nil, "some holds outlast the longest possible trial, and are not counted", longerRun))
+	}
+}
+
+// warnAfterRun reports caveats that only the trials show.
+func (e *Experiment) warnAfterRun(caveats []evidence.Caveat) {
+	if caveats != nil {
+		e.report(HorizonCheck{End: lease.EndFinish, Warnings: sliceutil.Map(caveats, evidence.Caveat.String)})
+	}
 }
 
 // unfinished counts the holds that began before the horizon and did not end.

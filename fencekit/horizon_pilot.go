@@ -25,9 +25,9 @@ type pilot struct {
 var published = sync.OnceValue(lease.Default)
 
 // pilotsOf returns the pilots of some combinations, each once. The published parameters need no weighted pilot: their
-// rule is to cut, and the manual states their bias.
+// rule is to cut, and their bias is known.
 func pilotsOf(combinations []*Experiment) (pilots []pilot) {
-	changed := slices.ContainsFunc(combinations, func(e *Experiment) bool { return !isPublished(e.Params) })
+	changed := !allPublished(combinations)
 	known := map[string]lease.Params{}
 	for _, e := range combinations {
 		if e.changesRuns() && !(e.single && e.user == nil) {
@@ -58,6 +58,10 @@ func forPilot(p lease.Params) lease.Params {
 		p.Failover, p.FailoverEvery, p.FailoverLoses = lease.NoFailover, dist.Dist{}, usual.FailoverLoses
 	}
 	return p
+}
+
+func allPublished(combinations []*Experiment) bool {
+	return !slices.ContainsFunc(combinations, func(e *Experiment) bool { return !isPublished(e.Params) })
 }
 
 // isPublished reports whether p differs from the defaults only in parameters that the published experiment varies.

@@ -16,25 +16,28 @@ const (
 	rivalLimit = 0.25 // the relative difference that gets a warning
 )
 
-// rivalWarning returns a warning if clients meet far more or less often in a trial than in a long run, or else "".
-func rivalWarning(p lease.Params) string {
+// rivalCaveats returns a caveat if clients meet far more or less often in a trial than in a long run.
+func rivalCaveats(p lease.Params) []horizonCaveat {
 	turns := p.Horizon.Seconds() / meanTurn(&p, p.Horizon)
 	think := p.Think.MeanUpTo(longestTurn)
 	separatesSoon := think < p.Horizon/12 && p.Think.Tail()(think/2) < 0.9 // think times are short and differ widely
 	if p.Clients == 1 || p.Think.IsExponential() || separatesSoon || turns > 10*leastTurns {
-		return ""
+		return nil
 	}
 	inTrial := rivalShare(p, 0)
 	p.Horizon = longerHorizon(p, max(8, 4*leastTurns/turns))
 	inLongRun := rivalShare(p, p.Horizon/2)
 	noise := 3 * math.Sqrt(float64(inTrial*(1-inTrial)+inLongRun*(1-inLongRun))/rivalHolds)
 	if !(math.Abs(inTrial-inLongRun) > max(noise, float64(rivalLimit*inLongRun))) {
-		return ""
+		return nil
 	}
-	return fmt.Sprintf("all clients start together, so %.2g %% of the holds in a trial are contended, against %.2g "+
-		"%% in the long run. To measure destroyed work and two holders at once, "+
-		"use a longer horizon or think = exp(%v)", 100*inTrial,
-		100*inLongRun, think.Round(time.Millisecond))
+	fact := fmt.Sprintf("all clients start together, so %.2g %% of the holds in a trial are contended, against %.2g "+
+		"%% in the long run", 100*inTrial, 100*inLongRun)
+	remedy := fmt.Sprintf("to measure destroyed work and two holders at once, use a longer horizon or think = exp(%v)",
+		think.Round(time.Millisecond))
+	// Other rows have no pilot once one has warned, so only those that cannot have the fault are left out.
+	mayDiffer := func(p *lease.Params) bool { return p.Clients > 1 && !p.Think.IsExponential() }
+	return []horizonCaveat{caveatIn(mayDiffer, fact, remedy)}
 }
 
 // rivalShare returns the share of the holds that have a rival, among those that begin between from and the horizon. A

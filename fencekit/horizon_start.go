@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/lease"
+	"fence/internal/evidence"
 )
 
 // This file warns of results that depend on how a run starts. Finishing its holds does not repair them.
@@ -16,29 +17,30 @@ import (
 // longestTurn limits the durations in the advice of a warning.
 const longestTurn = 24 * time.Hour
 
-// startWarnings warns if clients take too few turns in a run. All start together and awake, so how often they request
+// startCaveats warns if clients take too few turns in a run. All start together and awake, so how often they request
 // the lock and meet a rival then differs from a long run, by any factor.
-func startWarnings(ctx context.Context, combinations []*Experiment, pilots []pilot) []string {
-	for _, e := range combinations {
-		p := &e.Params
+func startCaveats(ctx context.Context, combinations []*Experiment, pilots []pilot) []horizonCaveat {
+	hasFewTurns := func(p *lease.Params) bool {
 		// Without a long run, the rates per hour include the first think time.
-		isSlowToStart := !e.canRunLonger() && p.Think.MeanUpTo(p.Horizon) > p.Horizon/5
-		if isSlowToStart || meanTurn(p, p.Horizon) > float64(p.Horizon.Seconds()*2)/3 {
+		isSlowToStart := !combinations[0].canRunLonger() && p.Think.MeanUpTo(p.Horizon) > p.Horizon/5
+		return isSlowToStart || meanTurn(p, p.Horizon) > float64(p.Horizon.Seconds()*2)/3
+	}
+	for _, e := range combinations {
+		if p := &e.Params; hasFewTurns(p) {
 			// The advice uses the whole means, which may be far above the horizon.
 			turn := min(float64(1e9*meanTurn(p, max(longestTurn, p.Horizon))), float64(lease.Longest/20))
 			length := time.Duration(turn).Round(time.Millisecond)
-			return []string{fmt.Sprintf("a client requests the lock only about every %v, so the horizon %v is too "+
-				"short to measure destroyed work, two holders at once and rates per hour. Use a horizon of at least %v",
-				length,
-				p.Horizon, 20*length)}
+			fact := fmt.Sprintf("a client requests the lock only about every %v, so the horizon %v is too short to "+
+				"measure destroyed work, two holders at once and rates per hour", length, p.Horizon)
+			return []horizonCaveat{caveatIn(hasFewTurns, fact, fmt.Sprintf("use a horizon of at least %v", 20*length))}
 		}
 	}
 	for _, pilot := range pilots {
 		if pilot.own != nil || ctx.Err() != nil {
 			continue
 		}
-		if warning := rivalWarning(pilot.params); warning != "" {
-			return []string{warning}
+		if caveats := rivalCaveats(pilot.params); caveats != nil {
+			return caveats
 		}
 	}
 	return nil
@@ -63,47 +65,65 @@ func meanTurn(p *lease.Params, limit time.Duration) float64 {
 	return turn
 }
 
-// faultWarnings warns of failovers and clock steps that a run has too few or too many of. Their intervals start afresh
+// faultCaveats warns of failovers and clock steps that a run has too few or too many of. Their intervals start afresh
 // at time 0, so unless they are exponential, a short run does not see their long-run rate.
-func faultWarnings(combinations []*Experiment) (warnings []string) {
-	type process struct {
-		name, every string
-		horizon     time.Duration
-	}
-	known := map[process]bool{}
-	check := func(name, events string, every dist.Dist, horizon time.Duration) {
-		if every.IsExponential() {
-			return
-		}
-		key := process{name, every.String(), horizon}
-		if known[key] {
-			return
-		}
-		known[key] = true
-		got, want := meanEvents(every, horizon), float64(horizon)/float64(every.Mean())
-		if math.Abs(got-want) > float64(0.1*want) {
-			warnings = append(warnings, fmt.Sprintf("%s = %v gives %.3g %s within the horizon %v, instead of the "+
-				"%.3g of a long run; use exp(%v) or a longer horizon", name, every, got, events, horizon, want,
-				every.Mean().Round(time.Millisecond)))
-		}
-	}
+func faultCaveats(combinations []*Experiment) (caveats []horizonCaveat) {
+	known := map[processKey]bool{}
 	for _, e := range combinations {
-		p := &e.Params
-		if p.Failover == lease.Lossy {
-			check("failover-every", "failovers", p.FailoverEvery, p.Horizon)
+		for _, process := range faultProcesses(&e.Params) {
+			if known[process.key] {
+				continue
+			}
+			known[process.key] = true
+			every, horizon := process.every, e.Params.Horizon
+			got, want := meanEvents(every, horizon), float64(horizon)/float64(every.Mean())
+			if math.Abs(got-want) <= float64(0.1*want) {
+				continue
+			}
+			fact := fmt.Sprintf("%s gives %.3g %s within the horizon %v, instead of the %.3g of a long run",
+				process.key.setting, got, process.events, horizon, want)
+			remedy := fmt.Sprintf("use exp(%v) or a longer horizon", every.Mean().Round(time.Millisecond))
+			caveats = append(caveats, caveatIn(process.isIn, fact, remedy))
 		}
-		if p.Sources&lease.Steps != 0 && p.Clock == lease.Wall {
-			check("step-every", "steps per clock", p.StepEvery, p.Horizon)
+	}
+	for _, c := range []horizonCaveat{
+		caveatIn(hasInfiniteMean, "a duration has an infinite mean, so rates per hour or year fall as the horizon "+
+			"grows, and are unreliable", "compare the rates per write"),
+		caveatIn(losesMostTokens, "failovers lose tokens about as fast as they are granted, or faster, so the rates "+
+			"with a fence depend on the horizon", "lower failover-loses or lengthen failover-every"),
+	} {
+		if slices.ContainsFunc(combinations, func(e *Experiment) bool { return c.inRows(&e.Params) }) {
+			caveats = append(caveats, c)
 		}
 	}
-	if slices.ContainsFunc(combinations, func(e *Experiment) bool { return hasInfiniteMean(&e.Params) }) {
-		warnings = append(warnings, infiniteMeanNote+"; compare the rates per write")
+	return caveats
+}
+
+// A faultProcess is a recurring fault whose intervals are not exponential.
+type faultProcess struct {
+	key    processKey
+	events string
+	every  dist.Dist
+}
+
+type processKey struct {
+	setting string
+	horizon time.Duration
+}
+
+func faultProcesses(p *lease.Params) (all []faultProcess) {
+	add := func(isOn bool, name, events string, every dist.Dist) {
+		if isOn && !every.IsExponential() {
+			all = append(all, faultProcess{processKey{name + " = " + every.String(), p.Horizon}, events, every})
+		}
 	}
-	if slices.ContainsFunc(combinations, func(e *Experiment) bool { return losesMostTokens(&e.Params) }) {
-		warnings = append(warnings, "failovers lose tokens about as fast as they are granted, or faster. "+
-			"The rates with a fence therefore depend on the horizon; lower failover-loses or lengthen failover-every")
-	}
-	return warnings
+	add(p.Failover == lease.Lossy, "failover-every", "failovers", p.FailoverEvery)
+	add(p.Sources&lease.Steps != 0 && p.Clock == lease.Wall, "step-every", "steps per clock", p.StepEvery)
+	return all
+}
+
+func (f faultProcess) isIn(p *lease.Params) bool {
+	return slices.ContainsFunc(faultProcesses(p), func(other faultProcess) bool { return other.key == f.key })
 }
 
 // losesMostTokens reports whether the token counter hardly grows. A fence then refuses ever more writes.
@@ -113,9 +133,6 @@ func losesMostTokens(p *lease.Params) bool {
 	lost := float64(p.FailoverLoses[0]+p.FailoverLoses[1]) / 2
 	return p.Failover == lease.Lossy && float64(lost*betweenGrants) > p.FailoverEvery.Mean().Seconds()/2
 }
-
-const infiniteMeanNote = "a duration has an infinite mean, so rates per hour or year fall as the horizon grows, " +
-	"and are unreliable"
 
 // hasInfiniteMean reports whether a client's turn has no mean length. Clients then stall ever longer as a run goes on.
 func hasInfiniteMean(p *lease.Params) bool {
@@ -128,20 +145,13 @@ func hasInfiniteMean(p *lease.Params) bool {
 	return isInfinite(p.Think) || isInfinite(p.Work.Of(p.Lease)) || isInfinite(wire) || pauses && isInfinite(p.Pause)
 }
 
-const longStallsNote = "no client is paused at the start, so check destroyed work and two holders at once with a " +
-	"longer horizon"
+var longStalls = evidence.Caveat{Remedy: longerRun,
+	Fact: "no client is paused at the start, so destroyed work and two holders at once depend on the horizon"}
 
 // hasLongStalls reports whether clients spend over a tenth of a long run in stalls that have already lasted half the
 // horizon. A short run then has more clients awake than a long one, and destroyed work needs one that is awake.
 func hasLongStalls(p *lease.Params) bool {
 	return meanTurn(p, p.Horizon/2) < float64(0.9*meanTurn(p, max(longestTurn, p.Horizon)))
-}
-
-// anyParams reports whether f is true for the parameters of any finished or weighted row.
-func anyParams(rows []row, f func(*lease.Params) bool) bool {
-	return slices.ContainsFunc(rows, func(r row) bool {
-		return r.finished != nil && f(r.finished.params) || r.weighted != nil && f(r.weighted.params)
-	})
 }
 
 // meanEvents returns the mean number of events before the horizon, given the distribution of their intervals. The first

@@ -7,7 +7,6 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/experiment/tailcaveat"
 	"fence/internal/sliceutil"
 )
 
@@ -127,29 +126,12 @@ func (e *Experiment) asRun(rows []row, err error) *Experiment {
 	return &ran
 }
 
-// rareNote returns the part of a caption that says what the rates of weighted trials rest on.
+// rareNote returns the part of a caption that names weighted trials.
 func (e *Experiment) rareNote() string {
 	if !e.isRare() {
 		return ""
 	}
-	return joinNotes(append([]string{"rare sampling: " + tailcaveat.AssumedTails}, tailcaveat.Notes(&e.Params)...))
-}
-
-// variedRecordingNotes returns the notes on the recordings that only some combinations of e use.
-func (e *Experiment) variedRecordingNotes(combinations []Experiment) (notes []string) {
-	if !e.isRare() {
-		return nil
-	}
-	known := tailcaveat.Notes(&e.Params)
-	for i := range combinations {
-		for _, note := range tailcaveat.Notes(&combinations[i].Params) {
-			if !slices.Contains(known, note) {
-				known = append(known, note)
-				notes = append(notes, note)
-			}
-		}
-	}
-	return notes
+	return "it used rare sampling"
 }
 
 // rates returns the measures that have an interval. baseline describes the row that differences are taken to.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"fence/fencekit/lease"
+	"fence/internal/evidence"
 )
 
 // The rule that stops weighted trials if their number is automatic.
@@ -177,8 +178,8 @@ func (r *runner) boundByWiderRows() {
 	}
 }
 
-// warnOfEndlessHolds warns if the holds that outlast even a finished run matter beside those that are late or aborted.
-func (e *Experiment) warnOfEndlessHolds(rows []row) {
+// endlessHolds returns a caveat if rare sampling has cut off many of the holds that outlast their lease.
+func endlessHolds(rows []row) []evidence.Caveat {
 	worst := 0.0
 	for _, r := range rows {
 		if w := r.weighted; w != nil && w.unfinished > 0 {
@@ -186,9 +187,11 @@ func (e *Experiment) warnOfEndlessHolds(rows []row) {
 			worst = max(worst, w.unfinished/(w.unfinished+lateOrAborted/float64(w.params.Writes)))
 		}
 	}
-	if worst > 0.01 {
-		e.report(HorizonCheck{End: lease.EndFinish, Warnings: []string{fmt.Sprintf("up to %.0f %% of the holds that "+
-			"outlast the lease are still cut off at a trial's time limit (at most 1,000 horizons). "+
-			"Only the upper limits include them; use a longer horizon", 100*worst)}})
+	if !(worst > 0.01) {
+		return nil
 	}
+	percent := math.Round(100 * worst)
+	fact := fmt.Sprintf("up to %.0f %% of the holds that outlast the lease are still cut off at a trial's time limit "+
+		"(at most 1,000 horizons), and only the upper limits include them", percent)
+	return []evidence.Caveat{{Kind: "endless holds", Size: percent, Fact: fact, Remedy: longerRun}}
 }

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/internal/usermodel"
 	"fence/fencekit/lease"
+	"fence/internal/evidence"
 	"fence/internal/experiment/tailcaveat"
 	"fence/internal/sliceutil"
 )
@@ -203,22 +204,16 @@ func (r *weightedRow) lacksFaults() bool {
 	})
 }
 
-// warnOfUnreached names the causes that make up most of some upper limit.
-func (e *Experiment) warnOfUnreached(rows []row) {
-	if !e.isRare() {
-		return
-	}
-	var warnings []string
-	for _, r := range rows {
+// unreachedCaveats returns a caveat for each cause that rare sampling cannot reach.
+func unreachedCaveats(rows []row) (caveats []evidence.Caveat) {
+	for _, r := range sliceutil.Where(rows, func(r row) bool { return r.weighted != nil }) {
 		for _, k := range damage {
 			_, causes := r.weighted.withUnreached(r.weighted.sampled(k), k)
 			for _, cause := range causes {
-				warnings = append(warnings,
-					"rare sampling cannot reach "+cause+"; only the upper limits include that case")
+				fact := "rare sampling cannot reach " + cause + "; only the upper limits include that case"
+				caveats = append(caveats, evidence.Caveat{Fact: fact})
 			}
 		}
 	}
-	if warnings != nil {
-		e.report(HorizonCheck{End: lease.EndFinish, Warnings: sliceutil.Distinct(warnings)})
-	}
+	return sliceutil.Distinct(caveats)
 }

@@ -58,7 +58,7 @@ func (e *Experiment) eachTrial(ctx context.Context, emit func(Trial) error) (int
 		}
 		return nil
 	})
-	e.warnUnfinished(cut)
+	e.warnUnfinishedTrials(cut)
 	return n, e.interrupted(ctx, n, err)
 }
 
@@ -94,7 +94,8 @@ func Trials(ctx context.Context, e Experiment) (frame.Frame, error) {
 // trialFrame is like [TrialFrame] for trials of this experiment, and marks the zeros by construction.
 func (e *Experiment) trialFrame(trials []Trial) frame.Frame {
 	f := frame.Must(TrialFrame(trials)) // eachTrial has checked the seeds
-	return e.withExactNotes(f, func(i int) (setup, *setup) { return setup{e, trials[i].Posture}, nil })
+	f = e.withExactNotes(f, func(i int) (setup, *setup) { return setup{e, trials[i].Posture}, nil })
+	return e.withCaveats(f, func(i int) setup { return setup{e, trials[i].Posture} })
 }
 
 // TrialFrame returns a frame with one row per trial. It is an error if a seed exceeds the largest int64.

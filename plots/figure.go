@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
+	"fence/internal/evidence"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
@@ -39,6 +40,18 @@ type Figure struct {
 	key   *canvas.Key // only in the copy that is being drawn
 
 	controls string // the values of the notebook controls for which the figure was exported
+}
+
+func init() {
+	evidence.AddToFigure = func(figure any, caveats []string) { figure.(*Figure).addCaveats(caveats) }
+}
+
+// addCaveats adds sentences of plain text to the caption, and draws them even if the caption is not drawn.
+func (f *Figure) addCaveats(caveats []string) {
+	for _, text := range caveats {
+		f.Caption = sentences(f.Caption, canvas.Literal(text))
+		f.notes = append(slices.Clip(f.notes), canvas.Literal(text))
+	}
 }
 
 // Origin says what a figure was made from.

@@ -41,8 +41,8 @@ func Leaders(s *leaders.Story, number int) (*Figure, error) {
 	}
 	f := newFigure(b.body())
 	f.Title, f.Alt = canvas.Literal(display.Cut(title, 300)), strings.TrimSpace(b.Change.Headline+" "+b.Change.Because)
-	if len(s.Doubts) > 0 && len(s.Changes) > 0 {
-		f.notes = append(f.notes, canvas.Literal("The verdict is Unknown: "+display.Cut(s.Doubts[0].Reason, 200)+"."))
+	if len(s.Doubts) > 0 {
+		f.addCaveats([]string{"The verdict is Unknown: " + display.Cut(s.Doubts[0].Reason, 200) + "."})
 	}
 	if left := len(s.Hosts) - len(b.Hosts); left > 0 {
 		f.notes = append(f.notes, fmt.Sprintf("%s with no part in it left out.", counted(left, "host")))

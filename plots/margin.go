@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/evidence"
 	"fence/internal/signature"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/chart"
@@ -100,6 +101,7 @@ func (o Margin) Figure(f frame.Frame) (*Figure, error) {
 	} else if note := sentences(d.bandNote(), runs); note != "" {
 		fig.notes = []string{note}
 	}
+	fig.notes = append(fig.notes, evidence.Facts(evidence.Caveats(evidence.Without(f, evidence.Horizon)))...)
 	return fig, nil
 }
 

@@ -18,8 +18,6 @@ import (
 
 // This file has the labels and the notes of a margin chart of weighted trials.
 
-const tailNote = "The rates hold only if the distributions hold this far into their tails"
-
 // basis returns what the limits of a row rest on, or "" if the frame does not say.
 func (q *quantity) basis(row int) string {
 	if q.bases == nil {
@@ -94,7 +92,7 @@ func (d *marginData) weightedFootnote(runs string) string {
 			trials = "Up to " + trials
 		}
 	}
-	return sentences(d.bandNote(), trials, d.yearNote(), tailNote)
+	return sentences(d.bandNote(), trials, d.yearNote())
 }
 
 // limitBases returns the distinct bases of the upper limits that are drawn.

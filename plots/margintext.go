@@ -337,9 +337,6 @@ func (d *marginData) alt() string {
 		})
 		parts = append(parts, values)
 	}
-	if d.weighted {
-		parts = append(parts, tailNote)
-	}
 	if len(d.Wild) > 0 {
 		parts = append(parts, "Marks show the margins of "+textutil.Join(sliceutil.Map(d.Wild, Landmark.label), "and"))
 	}

@@ -22,7 +22,7 @@ func reviewLead(s protocol.Setting) (warnings []string) {
 	}
 	if needed := slices.Max(sliceutil.Map(clients, shortestLead)); lead < needed {
 		warnings = append(warnings, fmt.Sprintf("the measures depend on lead = %v, which is too short for these "+
-			"timings and faults; use at least %v", lead, (needed+time.Second-1).Truncate(time.Second)))
+			"timings and faults\nuse a lead of at least %v", lead, (needed+time.Second-1).Truncate(time.Second)))
 	}
 	if knobs := unsteadyKnobs(s); knobs != nil {
 		warnings = append(warnings, "the rates depend on lead, because the effect of "+textutil.Join(knobs, "and")+
@@ -37,7 +37,7 @@ func reviewLead(s protocol.Setting) (warnings []string) {
 	}
 	if c := clients[0]; c.has("fence") && !c.has("raise=write") && slices.ContainsFunc(clients, writesAtOnce) {
 		warnings = append(warnings, "raise hardly matters, because a new leader writes at once and so raises the "+
-			"fence; set start-delay, and compare unlocked_applied")
+			"fence\nset start-delay, and compare unlocked_applied")
 	}
 	return warnings
 }

@@ -33,6 +33,8 @@ type cost struct {
 	hung      int            // those of them that left somebody waiting for ever
 	noLeader  int            // those of them in which a fault found no leader
 	unelected int            // runs that ended before a leader was elected after a fault
+	excused   int            // violations in all runs; see leadership.Excuse
+	unexcused int
 	counts    takeoverCounts
 	outcome   // where the row is of one run
 }
@@ -47,6 +49,8 @@ type outcome struct {
 	hangs     bool
 	missed    bool // a fault found no leader
 	unelected bool // the run ended before a leader was elected after a fault
+	excused   int  // violations; see leadership.Excuse
+	unexcused int
 	err       error
 
 	takeovers []leadership.Takeover
@@ -79,6 +83,8 @@ func (r *cost) add(o outcome) {
 	if o.unelected {
 		r.unelected++
 	}
+	r.excused += o.excused
+	r.unexcused += o.unexcused
 	r.counts.add(o.takeovers)
 }
 
@@ -220,6 +226,9 @@ func (m measurement) run(ctx context.Context, row *plannedRow, seed uint64) outc
 	}
 	if o.missed { // the run lacks the fault, so its verdicts are those of another setting
 		violations = slices.Repeat([]float64{math.NaN()}, len(violations))
+	}
+	if count := f.Leadership.Excuse.Count; count != nil && row.judged && !o.missed {
+		o.excused, o.unexcused = count(r.Log)
 	}
 	o.values = make([]float64, len(f.Measures), len(f.Measures)+len(violations))
 	o.parts = make([]means.Ratio, len(f.Measures))

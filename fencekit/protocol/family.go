@@ -96,7 +96,8 @@ type Family struct {
 	Leadership leadership.Reader
 }
 
-// Remarks holds the sentences that the function Review of a [Family] returns.
+// Remarks holds the sentences that the function Review of a [Family] returns. Every form of a result states the first
+// line of each conflict and bias. A second line is the remedy, which only screens show.
 type Remarks struct {
 	Conflicts   []string // knobs that do not fit each other
 	Biases      []string // reasons why the measured rates are not those of a long run

@@ -97,16 +97,16 @@ func (t Table) withSettings(words []string) Table {
 var writeColumns = regexp.MustCompile(
 	`(^|_)(stale|sent|unlocked_applied|newer_overwritten|lost_updates|aborted|refused|work_destroyed)($|_)`)
 
-// notingNoWrites adds a remark to the caption if a shown column counts writes, and some row has no writer.
-func (t Table) notingNoWrites(shown ...string) Table {
+// noWrites returns a caveat if a shown column counts writes, and some row has no writer.
+func (t Table) noWrites(shown []string) []evidence.Caveat {
 	if !slices.ContainsFunc(shown, writeColumns.MatchString) || t.origin().text("family") == "" {
-		return t
+		return nil
 	}
 	c, _ := Table{f: t.f}.withSettings([]string{"write-every"}).f.Column("write-every_ms")
 	if slices.Contains(rowinfo.Numbers(c), 0) {
-		return t.noting("with write-every 0s nobody writes, so counts of writes say nothing about safety")
+		return evidence.AsCaveats("with write-every 0s nobody writes, so counts of writes say nothing about safety")
 	}
-	return t
+	return nil
 }
 
 // zeroMeanings lists the knobs of locks for which 0 is a special value.

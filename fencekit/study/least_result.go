@@ -45,7 +45,8 @@ func (s *search) withNotes(f frame.Frame, answers []leastAnswer, combinations []
 	f = f.WithNotes(func(i int) (notes []frame.Note) {
 		for _, row := range combinations[i] {
 			notes = append(notes, evidence.OfKind(s.condition.Column.Notes(row), evidence.Sweep, evidence.Description,
-				evidence.Trials, evidence.Seeds, evidence.Tails, evidence.Interrupted, evidence.Changed)...)
+				evidence.Trials, evidence.Seeds, evidence.Tails, evidence.Interrupted, evidence.Changed,
+				evidence.ScaledWork)...)
 		}
 		if !answers[i].found {
 			notes = append(notes, evidence.Restating(verdictColumn, "no value was found: "+string(answers[i].verdict)))
@@ -62,7 +63,7 @@ func (s *search) withNotes(f frame.Frame, answers []leastAnswer, combinations []
 	// A doubt about the measure is also one about the value found.
 	return f.WithNotes(func(i int) (notes []frame.Note) {
 		for _, c := range s.measures() {
-			notes = append(notes, evidence.OfKind(c.Notes(answers[i].row), evidence.Horizon, evidence.Warning)...)
+			notes = append(notes, sliceutil.Where(c.Notes(answers[i].row), evidence.IsCaveat)...)
 		}
 		return notes
 	}, s.parameter.Name)

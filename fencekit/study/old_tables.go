@@ -19,7 +19,9 @@ import (
 var oldCounts = regexp.MustCompile(
 	`; (?:not reached|undecided) in [\d,]+ of [\d,]+ rows?(?:, where precise is false)?` +
 		`|; left out of costs and speeds, since they hang: \d+ of \d+ runs` +
-		`|; [\d,]+ of [\d,]+ runs? (?:was|were) cut off by a limit, such as until, and (?:is|are) not measured`)
+		`|; [\d,]+ of [\d,]+ runs? (?:was|were) cut off by a limit, such as until, and (?:is|are) not measured` +
+		// Up to 0.6.0, the description of rare sampling included its caveat.
+		`|: the rates hold only if the assumed distributions are accurate far into their tails`)
 
 // withAllNotes prepares a frame for a table. If it has no notes, it gets those that follow from its columns.
 func withAllNotes(f frame.Frame) frame.Frame {

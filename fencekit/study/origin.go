@@ -132,7 +132,7 @@ func withFileOrigin(f frame.Frame, path string, parameters []string) frame.Frame
 	if notes == nil {
 		f = withOldNotes(f, recorded, recorded.text("summary"), recorded.text("horizon_note"))
 	}
-	recorded = originOf(recorded.without("summary", "horizon_note")...)
+	recorded = originOf(recorded.without("summary", "horizon_note", "caveats")...)
 	return evidence.Add(f, fileOrigin(recorded, path, parameters).note())
 }
 

@@ -11,11 +11,12 @@ import (
 )
 
 // FromColumns turns the status columns of a result into notes, which outlive those columns. They say whether a row
-// reached its precision, which runs it leaves out, and which rules it broke. promised holds the rules of each
-// algorithm, and may be nil.
-func FromColumns(f frame.Frame, promised map[string][]string) frame.Frame {
+// reached its precision, which runs it leaves out, and which rules it broke. If rulesOf is not nil, it returns the
+// rules whose violation is a caveat in a row.
+func FromColumns(f frame.Frame, rulesOf func(row int) []string) frame.Frame {
 	if precise, ok := column(f, "precise"); ok && precise.Kind() == frame.Bool {
-		missed := []frame.Note{CaptionDoubt(Imprecise, "the precision was not reached", 0)}
+		missed := CaveatNotes(Caveat{Kind: Imprecise, Fact: "the precision was not reached",
+			Remedy: "more trials raise the precision, unless the measure stays at zero"})
 		f = f.WithNotes(func(row int) []frame.Note { return onlyIf(precise.Text(row) == "false", missed) })
 	}
 	if _, ok := column(f, "algorithm"); !ok {
@@ -24,7 +25,7 @@ func FromColumns(f frame.Frame, promised map[string][]string) frame.Frame {
 	for _, cause := range omissionCauses {
 		f = cause.note(f)
 	}
-	return withViolations(f, promised)
+	return withViolations(f, rulesOf)
 }
 
 // Columns returns all columns of a frame.
@@ -96,7 +97,7 @@ func (o omissionCause) note(f frame.Frame) frame.Frame {
 }
 
 // withViolations notes in each row the promised rules that it broke.
-func withViolations(f frame.Frame, promised map[string][]string) frame.Frame {
+func withViolations(f frame.Frame, rulesOf func(row int) []string) frame.Frame {
 	suffix := "_pct"
 	violated, ok := column(f, "violated"+suffix)
 	if !ok {
@@ -106,7 +107,6 @@ func withViolations(f frame.Frame, promised map[string][]string) frame.Frame {
 	if !ok {
 		return f
 	}
-	algorithm, _ := column(f, "algorithm")
 	return f.WithNotes(func(row int) []frame.Note {
 		if !hasViolation(violated, row) {
 			return nil
@@ -115,12 +115,15 @@ func withViolations(f frame.Frame, promised map[string][]string) frame.Frame {
 		if suffix != "" {
 			notes[0].Value = min(number(violated, row), 100)
 		}
-		for i, rule := range promised[algorithm.Text(row)] {
+		if rulesOf == nil {
+			return notes
+		}
+		for i, rule := range rulesOf(row) {
 			if c, ok := column(f, "violated_"+textutil.Identifier(rule)+suffix); ok && hasViolation(c, row) {
 				notes = append(notes, Doubt(Rule, rule, float64(i)))
 			}
 		}
-		return notes
+		return onlyIf(len(notes) > 1, notes)
 	})
 }
 

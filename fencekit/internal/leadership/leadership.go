@@ -96,6 +96,14 @@ type Reader struct {
 	Steps func(l *trace.Log, step time.Duration) []Step
 	// Takeovers returns the takeovers that a run measures.
 	Takeovers func(*trace.Log) []Takeover
+	Excuse    Excuse
+}
+
+// An Excuse identifies the violations of a rule that no setting can prevent. They are no caveat of a result.
+type Excuse struct {
+	Rule   string
+	Count  func(*trace.Log) (excused, others int)
+	Remark string // explains such violations on a screen
 }
 
 // A Step holds what happened in one step of time.

@@ -48,7 +48,6 @@ type Grid struct {
 	Options      fencekit.GridOptions
 	Combinations []fencekit.Experiment
 	Remarks      []string // what was assumed, and what has no effect
-	Warnings     []string // what is probably not meant
 
 	own      Own
 	computed []word // the values that are set last, since they may use the others
@@ -138,7 +137,6 @@ func ReadGridOf(e fencekit.Experiment, own Own, texts []string, open fencekit.Op
 	}
 	if err == nil {
 		g.Remarks = remarks(g.Combinations, given, rated)
-		g.Warnings = Warned(NewWarnings(g.Combinations, nil))
 	}
 	return g, err
 }

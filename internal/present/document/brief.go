@@ -19,15 +19,17 @@ const BriefWidth, BriefHeight = 80, 24
 // Any of its texts may be untrusted.
 //
 // A Brief that is too long loses, in this order: the blank line above Ran, optional lines, the last rows of its longest
-// table, and the last lines of its body. It says how many rows or lines are missing.
+// table, and the last lines of its body. It says how many rows or lines are missing. It scrolls rather than lose a
+// caveat, or a line of its body to one.
 type Brief struct {
-	Answer  string  // one sentence of at most BriefWidth columns
-	Detail  string  // the main number or the main doubt; may be empty
-	Body    []Block // separated by blank lines
-	Ran     string  // what was run
-	More    string  // what --all adds
-	Command string  // the last line, except on a terminal, where the user has just typed it
-	Scrolls bool    // nothing is cut to fit the height; for the full help
+	Answer  string   // one sentence of at most BriefWidth columns
+	Detail  string   // the main number or the main doubt; may be empty
+	Body    []Block  // separated by blank lines
+	Caveats []string // sentences that follow the body
+	Ran     string   // what was run
+	More    string   // what --all adds
+	Command string   // the last line, except on a terminal, where the user has just typed it
+	Scrolls bool     // nothing is cut to fit the height; for the full help
 }
 
 // A Block is [Prose] or a [*Listing].
@@ -104,8 +106,8 @@ func (b *Brief) Write(w io.Writer, screen Screen) error {
 // Fits reports whether a terminal of the usual size shows the whole body.
 func (b *Brief) Fits() bool {
 	screen := Screen{Width: BriefWidth, Terminal: true}
-	around := &Brief{Answer: b.Answer, Detail: b.Detail, Ran: b.Ran, More: b.More}
-	return len(around.layout(screen))+len(fitBody(b.Body, screen, math.MaxInt)) < BriefHeight
+	around := &Brief{Answer: b.Answer, Detail: b.Detail, Ran: b.Ran, More: b.More, Caveats: b.Caveats}
+	return len(around.layout(screen))+len(fitBody(b.Body, screen, math.MaxInt, 0)) < BriefHeight
 }
 
 // FitsRequired reports whether all but the optional lines fit the usual size, both on a terminal and in a pipe.
@@ -117,7 +119,7 @@ func (b *Brief) FitsRequired() bool {
 	terminal := Screen{Width: BriefWidth, Terminal: true}
 	_, _, onTerminal := b.surround(terminal)
 	_, _, inPipe := b.surround(Screen{Width: BriefWidth})
-	return len(fitBody(blocks, terminal, math.MaxInt)) <= min(onTerminal, inPipe)
+	return len(fitBody(blocks, terminal, math.MaxInt, 0)) <= min(onTerminal, inPipe)
 }
 
 // surround returns the lines above and below the body, and the number of lines that they leave for it.
@@ -142,7 +144,9 @@ func (b *Brief) layout(screen Screen) []Text {
 	if b.Scrolls {
 		room = math.MaxInt
 	}
-	body := fitBody(slices.Clone(b.Body), screen, room)
+	warnings := Prose(sliceutil.Map(b.Caveats, func(text string) Line { return Doubt(warningLabel, text) }))
+	caveats := fitBody([]Block{warnings}, screen, math.MaxInt, 0)
+	body := append(fitBody(slices.Clone(b.Body), screen, room, len(caveats)), caveats...)
 	if len(body) < room && len(bottom) > 0 {
 		body = append(body, nil)
 	}
@@ -158,8 +162,9 @@ func clip(lines []Text, most, width int) []Text {
 	return lines[:most]
 }
 
-// fitBody lays out blocks in at most room lines. It replaces elements of blocks by shorter copies.
-func fitBody(blocks []Block, screen Screen, room int) []Text {
+// fitBody lays out blocks in at most room lines, of which it leaves some spare if optional lines and rows allow that.
+// It replaces elements of blocks by shorter copies.
+func fitBody(blocks []Block, screen Screen, room, spare int) []Text {
 	for {
 		var lines []Text
 		for _, block := range blocks {
@@ -167,12 +172,14 @@ func fitBody(blocks []Block, screen Screen, room int) []Text {
 				lines = slices.Concat(lines, []Text{nil}, more)
 			}
 		}
+		excess := len(lines) + spare - room
+		if excess > 0 && (dropOptional(blocks) || dropRows(blocks, excess)) {
+			continue
+		}
 		if len(lines) <= room {
 			return lines
 		}
-		if !dropOptional(blocks) && !dropRows(blocks, len(lines)-room) {
-			return append(lines[:room-1], omission(len(lines)-room+1, "more line"))
-		}
+		return append(lines[:room-1], omission(len(lines)-room+1, "more line"))
 	}
 }
 

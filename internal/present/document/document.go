@@ -90,6 +90,13 @@ func (p Fold) empty() bool      { return len(p.Parts) == 0 }
 func (p Rows) empty() bool      { return p.All == nil }
 func (s *Table) empty() bool    { return s == nil }
 
+// Warnings returns a labelled line for each caveat.
+func Warnings(caveats []string) Lines {
+	return sliceutil.Map(caveats, func(text string) string { return warningLabel + " " + text })
+}
+
+const warningLabel = "Warning:"
+
 // Of returns a document without a title.
 func Of(parts ...Part) *Document { return &Document{Parts: parts} }
 

@@ -10,6 +10,7 @@ import (
 	"fence/internal/display"
 	"fence/internal/experiment/papertable"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // Typewritten is how many characters of a drawing fit the line of an article in a small size.
@@ -54,15 +55,12 @@ func (d *Document) latex(w *bufio.Writer) error {
 	return nil
 }
 
-// latex writes a table, and the drawing below it. The caption says what a paper needs: what was run, and what the
-// brackets are. Comments above the table have the whole text. The label is the name of the command.
+// latex writes a table, and the drawing below it. The caption says what a paper needs: what was run, what the
+// brackets are, and the caveats. Comments above the table have the other texts. The label is the name of the command.
 func (s *Table) latex(w *bufio.Writer) error {
 	table := &papertable.Table{Head: s.Head, Rows: s.dottedRows(), Right: s.rightUnlessProse(), Labels: s.Labels}
-	for _, text := range append([]string{s.Caption}, s.Notes[:min(1, len(s.Notes))]...) {
-		if text, _, _ = strings.Cut(text, ". "); text != "" {
-			table.Caption += strings.TrimSuffix(text, ".") + ". "
-		}
-	}
+	caption := slices.Concat([]string{s.Caption}, s.Notes[:min(1, len(s.Notes))], s.Caveats)
+	table.Caption = textutil.Sentences("", caption...)
 	if command := strings.Fields(s.Command); len(command) > 1 {
 		table.Label = "tab:" + command[1]
 	}

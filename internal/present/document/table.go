@@ -18,10 +18,13 @@ type Table struct {
 	Caption, Command string // what was run, and how to run it again
 	Head             []string
 	Rows             [][]string
-	Labels           int // columns at the left that say what a row is about, and are repeated when the table is cut
+	Labels           int      // columns at the left that say what a row is about, and are repeated when the table is cut
+	Caveats          []string // sentences that every format prints
 	Notes            []string
 	Legend           string // what the names mean
 	Drawing          string // lines of text, shown as they are
+
+	Columns []string // those of the frame that it shows, if known
 
 	Clip   int          // the longest cell in text, in characters; 0 for any length
 	Fit    bool         // on a terminal its texts are wrapped or cut; otherwise columns that do not fit come below
@@ -39,7 +42,7 @@ func (s *Table) parts() []Part {
 	if len(s.Head) > 0 {
 		parts = append(parts, grid{s})
 	}
-	return append(parts, Notes(s.Notes), Notes{s.Legend}, Code(s.Drawing))
+	return append(parts, Warnings(s.Caveats), Notes(s.Notes), Notes{s.Legend}, Code(s.Drawing))
 }
 
 // Lead adds a label before all columns.

@@ -57,7 +57,6 @@ func Costs(family *protocol.Family, q protocol.Question, f frame.Frame, options 
 		notes = append(notes, t.addPromises(listing)...)
 	}
 	b.Detail = strings.TrimSpace(b.Detail + " " + t.sampleSize())
-	b.Detail = strings.TrimSpace(b.Detail + " " + t.troubles())
 	b.Body = []document.Block{listing, notes}
 	return b
 }
@@ -181,37 +180,6 @@ func (t costTable) sampleSize() string {
 		return "This is based on " + events + "."
 	}
 	return "Each mean is based on at least " + events + "."
-}
-
-// troubles names the algorithms with runs that went wrong.
-func (t costTable) troubles() string {
-	var sentences []string
-	if t.has("violated_pct") && t.with("violated_pct", t.Having()) != nil {
-		names := textutil.Few(t.algorithms(t.with("violated_pct", t.Having())), 2, "and")
-		sentences = append(sentences, sentence("Some runs of %s violate %s.", names, t.ViolatedRules()))
-	}
-	for _, trouble := range [][2]string{
-		{"hung_runs", "Costs and speeds exclude %s of %s that hung."},
-		{"unfinished_runs", "The figures exclude %s of %s that did not finish."},
-	} {
-		if !t.has(trouble[0]) {
-			continue
-		}
-		if rows := t.with(trouble[0], t.Having()); rows != nil {
-			runs := frame.Counted(int64(t.Sum(trouble[0])), "run")
-			sentences = append(sentences, sentence(trouble[1], runs, textutil.Few(t.algorithms(rows), 2, "and")))
-		}
-	}
-	for _, count := range [][3]string{
-		{"no_leader_runs", "run", "The figures exclude %s in which the fault found no leader."},
-		{"waited_takeovers", "takeover", "%s had to wait for a restart, since every client was down."},
-		{"unfinished_takeovers", "takeover", "%s outlasted the run, so the true mean is higher."},
-	} {
-		if t.has(count[0]) && t.Sum(count[0]) > 0 {
-			sentences = append(sentences, sentence(count[2], frame.Counted(int64(t.Sum(count[0])), count[1])))
-		}
-	}
-	return strings.Join(sentences, " ")
 }
 
 // exact returns a label without rounding it.

@@ -6,21 +6,17 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
-	"fence/fencekit/lease"
 	"fence/internal/colname"
 	"fence/internal/display"
 	"fence/internal/experiment/rareresult"
-	"fence/internal/experiment/tailcaveat"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
-	"fence/internal/textutil"
 )
 
 // Rare is the screen of compare, margin and grid with rare sampling. It shows the yearly rate of each kind of damage.
-// Params holds the parameters of every combination.
-func Rare(f frame.Frame, answer views.RareAnswer, setup Setup, params []*lease.Params) *document.Brief {
+func Rare(f frame.Frame, answer views.RareAnswer, setup Setup) *document.Brief {
 	t := table{View: views.Of(f), damage: damage{column: answer.Harms[0].String()}}
 	var b *document.Brief
 	switch {
@@ -32,14 +28,7 @@ func Rare(f frame.Frame, answer views.RareAnswer, setup Setup, params []*lease.P
 		b = &document.Brief{Answer: answer.Sentences[0], Detail: strings.Join(answer.Sentences[1:], " "),
 			Body: t.rareRates(answer, setup.Axes)}
 	}
-	doubts := document.Prose{document.Doubt("Assumed:",
-		"there is one lock, and your pause and delay distributions are accurate.")}
-	if recorded := tailcaveat.Recorded(params...); recorded != nil {
-		doubts = append(doubts, document.Doubt("Not counted:", strings.TrimSpace(
-			textutil.Join(recorded, "and")+" longer than any recorded. Only the upper limits include them. "+
-				answer.Unrecorded)))
-	}
-	b.Body = append(b.Body, doubts)
+	b.Body = append(b.Body, document.Sentences(strings.TrimSpace("The rates are for one lock. "+answer.Unrecorded)))
 	b.Ran = cmp.Or(setup.Ran, f.Caption())
 	b.More = "--all adds rates per write, and shows how to plot an example."
 	return b

@@ -9,10 +9,8 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
-	"fence/internal/evidence"
 	"fence/internal/present/document"
 	"fence/internal/sliceutil"
-	"fence/internal/textutil"
 )
 
 const hungMeaning = `The column "hung" counts runs in which a process waits forever. ` +
@@ -174,13 +172,4 @@ func SettingsOf(f *protocol.Family, rows frame.Frame) []string {
 	names := rows.Columns()
 	first := slices.Index(names, MeasuresIn(f, rows)[0].Name)
 	return sliceutil.Where(names[:first], func(name string) bool { return name != "twin" })
-}
-
-// ViolatedRules names the rules that count for the column violated_pct.
-func (v *View) ViolatedRules() string {
-	rules := evidence.Texts(v.Notes(), evidence.Rule)
-	if len(rules) == 0 {
-		return "a rule"
-	}
-	return textutil.Join(sliceutil.Map(rules, strconv.Quote), "or")
 }

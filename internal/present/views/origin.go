@@ -27,6 +27,7 @@ type Origin struct {
 	// Scenario is what was run, for a scenario.
 	Scenario json.RawMessage `json:"scenario,omitempty"`
 	Expected []Outcome       `json:"expected,omitempty"` // what became of what it expects
+	Caveats  []string        `json:"caveats,omitempty"`
 	Frame    *frame.Schema   `json:"frame,omitempty"`
 }
 

@@ -167,8 +167,8 @@ func ParameterText(f frame.Frame, column string, row int) string {
 	return frame.Must(f.Column(column)).Text(row)
 }
 
-// RareCaveat says what the rates of a table rest on. params holds the parameters of its combinations.
-func RareCaveat(f frame.Frame, params ...*lease.Params) string {
+// RareMethod says how the rates of a table were measured.
+func RareMethod(f frame.Frame) string {
 	trials := Of(f).ints["trials"]
 	runs := frame.Counted(slices.Max(trials), "trial")
 	if slices.Min(trials) < slices.Max(trials) {
@@ -180,12 +180,9 @@ func RareCaveat(f frame.Frame, params ...*lease.Params) string {
 	}
 	return advice + "The rates are for one lock. " +
 		"The simulation added extra pauses and delays, so that rare damage shows up in " + runs + ". " +
-		"The rates are corrected for this. " +
-		tailcaveat.Caveat("The rates hold", params...)
+		"The rates are corrected for this."
 }
 
 // RareTrialsAnswer says how to read the single trials of rare sampling.
-func RareTrialsAnswer(p *lease.Params) string {
-	return "These trials have far more faults than a real system. Multiply each count by its weight before you " +
-		"add them up, as fence compare --sampling rare does. " + tailcaveat.Caveat("The weights hold", p)
-}
+const RareTrialsAnswer = "Multiply each count by its weight before you add them up, " +
+	"as fence compare --sampling rare does."

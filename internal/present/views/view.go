@@ -232,7 +232,7 @@ func (v *View) notes() []string {
 // byPosture is a table with a line for each figure and a column for each posture.
 func (v *View) byPosture(figures []figure) *document.Table {
 	postures, upright := v.texts["posture"], v.table(nil, figures)
-	s := &document.Table{Head: append([]string{""}, postures...), Labels: 1}
+	s := &document.Table{Head: append([]string{""}, postures...), Labels: 1, Columns: upright.Columns}
 	for k, label := range upright.Head {
 		cells := sliceutil.Map(upright.Rows, func(row []string) string { return row[k] })
 		s.Rows = append(s.Rows, append([]string{strings.Replace(label, "%s", postures[0], 1)}, cells...))
@@ -255,6 +255,7 @@ func (v *View) table(labels, figures []figure) *document.Table {
 	s := &document.Table{Labels: len(labels), Rows: make([][]string, v.Rows())}
 	for _, g := range v.shown(slices.Concat(labels, figures)) {
 		s.Head = append(s.Head, g.label)
+		s.Columns = append(s.Columns, g.name)
 		for i := range s.Rows {
 			s.Rows[i] = append(s.Rows[i], g.cell(v, g.name, i))
 		}

@@ -102,7 +102,7 @@ func clockReport(o *cli.Output, r ownclock.Report, err error) error {
 	if err != nil {
 		return err
 	}
-	o.App.RemarkEach(r.Remarks)
+	o.App.Warn(r.Remarks...)
 	switch {
 	case cli.IsPicture(o.Format()):
 		drawn, err := r.Drawable(len(plots.Paper().Series))

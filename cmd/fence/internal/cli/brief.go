@@ -42,6 +42,7 @@ func (o *Output) WantsBrief() bool {
 // WriteBrief writes the brief form and commits it.
 func (o *Output) WriteBrief(b *document.Brief) error {
 	b.Command, o.briefed = o.App.CommandLine(), true
+	b.Caveats = o.caveats(nil)
 	w := o.w
 	if !o.IsFile() { // a Brief escapes its texts itself, and printer would escape its colours too
 		w = o.App.Stdout

@@ -44,6 +44,8 @@ type Output struct {
 	w        io.Writer     // main, or standard output
 	main     *outfile.File // nil for standard output
 	meta     *outfile.File // what made the file, beside a file that cannot say so itself
+	result   frame.Frame   // see TakeCaveats
+	shown    []string      // likewise
 	length   int64         // of what has been written to main
 }
 
@@ -193,6 +195,9 @@ func (o *Output) Close() {
 
 // Commit writes the .meta.json file if the format has one, and moves the files into place.
 func (o *Output) Commit(from views.Origin, rows frame.Schema) error {
+	if o.IsData() {
+		from.Caveats = o.caveats(o.result.Columns())
+	}
 	if o.meta == nil {
 		return o.commitAlone()
 	}
@@ -299,8 +304,16 @@ func (o *Output) WriteFunc(write func(w io.Writer) error) error {
 	return o.WriteText(b.String())
 }
 
-// WriteText writes a text and commits it.
+// WriteText writes a text with its caveats, and commits it.
 func (o *Output) WriteText(text string) error {
+	text, err := o.withCaveats(text)
+	if err != nil {
+		return err
+	}
+	return o.writeUnchanged(text)
+}
+
+func (o *Output) writeUnchanged(text string) error {
 	if _, err := io.WriteString(o.w, text); err != nil {
 		return err
 	}
@@ -326,7 +339,7 @@ func (o *Output) WriteRaw(content []byte, failure error) (err error) {
 	}
 	defer o.Close()
 	o.w = fileWriter{o}
-	return o.WriteText(string(content))
+	return o.writeUnchanged(string(content))
 }
 
 // Capture returns what write would have written to the output, for a command with several results. The output must

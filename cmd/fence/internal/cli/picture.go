@@ -11,7 +11,9 @@ import (
 
 	"gonum.org/v1/plot/vg"
 
+	"fence/fencekit/frame"
 	"fence/fencekit/outfile"
+	"fence/internal/evidence"
 	"fence/internal/present/views"
 	"fence/plots"
 )
@@ -45,12 +47,25 @@ func (o *Output) WritePictureOf(source PictureOrigin, f *plots.Figure, failure e
 func (o *Output) drawn(from plots.Origin, f *plots.Figure) ([]byte, error) {
 	o.look.on(f)
 	f.Origin = from
+	evidence.AddToFigure(f, o.caveats(o.drawnColumns(f)))
 	b, err := f.Bytes(o.format)
 	if o.App.Ctx.Err() != nil {
 		o.App.EndProgress()
 		return nil, o.Interrupted(o.App.Ctx.Err())
 	}
 	return b, err
+}
+
+// drawnColumns returns the results on the axes of a figure, or nil if it has several charts or computes its values.
+func (o *Output) drawnColumns(f *plots.Figure) []string {
+	var names []string
+	for _, c := range f.Columns() {
+		own, err := o.result.Column(c.Name)
+		if err == nil && own.Role().Kind != frame.RoleParameter {
+			names = append(names, c.Name)
+		}
+	}
+	return names
 }
 
 // pages writes the pages of a picture, each to a file of its own with its number before the extension, and with its

@@ -105,6 +105,7 @@ func (a *App) execute(newRoot func(*App) *cobra.Command) error {
 		a.commands = sliceutil.Map(root.Commands(), (*cobra.Command).CommandPath)
 		root.PersistentPreRunE = a.mergeRepeated
 		err := root.ExecuteContext(a.Ctx)
+		a.remarkCaveats()
 		if err != nil && !errors.Is(err, ErrFound) && !errors.Is(err, errUnknown) {
 			return err
 		}

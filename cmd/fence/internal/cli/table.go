@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"io"
+	"slices"
 
 	"fence/fencekit/frame"
 	"fence/internal/evidence"
@@ -15,12 +16,19 @@ import (
 // follow the table, except in LaTeX, where they would become part of the paper.
 func (o *Output) WriteRows(from views.Origin, f frame.Frame, show func(frame.Frame) *document.Table,
 	closing ...document.Part) error {
+	if len(o.result.Columns()) == 0 {
+		f = o.TakeCaveats(f)
+	}
 	var err error
 	if o.IsData() {
 		err = f.WriteAs(o.w, o.format)
 	} else {
 		t := show(f)
 		t.Caption, t.Command = cmp.Or(t.Caption, f.Caption()), o.App.CommandLine()
+		if t.Columns == nil {
+			t.Columns = f.Columns()
+		}
+		t.Caveats = o.caveats(slices.Concat(t.Columns, o.shown))
 		d := document.Of(t)
 		if o.format != "tex" {
 			d.Add(closing...)
@@ -36,12 +44,15 @@ func (o *Output) WriteRows(from views.Origin, f frame.Frame, show func(frame.Fra
 	if f.Notes() == nil { // with a note, the schema has a digest, which shows if the data are replaced
 		f = evidence.Described(f, f.Caption())
 	}
-	return o.Commit(from, f.Schema())
+	return o.Commit(from, evidence.Add(f, evidence.CaveatNotes(o.App.caveats...)...).Schema())
 }
 
 // WriteReport writes a report with the command line that made it, and commits it.
 func (o *Output) WriteReport(r *report.Report) error {
 	r.Command, r.Width = o.App.CommandLine(), o.Screen().Width
+	if o.App.caveats != nil { // otherwise a report of millions of rows need not be kept in memory
+		return o.WriteFunc(func(w io.Writer) error { return r.Write(w, o.form()) })
+	}
 	if err := r.Write(o.w, o.form()); err != nil {
 		return err
 	}

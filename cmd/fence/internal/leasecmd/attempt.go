@@ -66,7 +66,7 @@ func (x *attemptExplainer) explain(m *model) error {
 		}
 		if x.o.WantsBrief() {
 			screen.Body = slices.Insert(screen.Body, 0, document.Block(document.Sentences(rare.about)))
-			screen.Ran = fmt.Sprintf("Attempt %s; %s; %s", lease.HoldID(c, n), e.Postures[0].Name, briefCaption(*e))
+			screen.Ran = fmt.Sprintf("Attempt %s; %s; %s", lease.HoldID(c, n), e.Postures[0].Name, e.Describe())
 			screen.More += " For a picture, add -o attempt.svg"
 			if !screen.Fits() { // the story matters more than the method
 				screen.Body[0] = document.Sentences(rare.summary)

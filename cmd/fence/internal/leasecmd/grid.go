@@ -84,10 +84,6 @@ func Grid(a *cli.App) *cobra.Command {
 				return f, err
 			}
 			f, err = fencekit.GridWith(ctx, e, q.options(), axes...)
-			if err == nil {
-				a.EndProgress()
-				a.RemarkEach(sweepspec.Imprecise(f))
-			}
 			h.followAnswer(m.flags, f)
 			return sweepspec.WithRates(f, h.Column), err
 		})
@@ -114,9 +110,8 @@ func (m *model) axes(vary []string, e fencekit.Experiment) ([]fencekit.Axis, err
 	m.grid = combinations
 	m.columns(combinations)
 	m.recordings(combinations)
-	m.a.RemarkEach(sweepspec.Warned(sweepspec.NewWarnings(combinations, nil)))
 	if m.varied()["pause-rate"] && m.given("pause-p") {
-		m.a.RemarkEach(sweepspec.Overridden(combinations))
+		m.a.Warn(sweepspec.Overridden(combinations)...)
 	}
 	m.idle(combinations)
 	return axes, nil

@@ -185,7 +185,7 @@ func (h *heat) addTo(t *document.Table, f frame.Frame) (err error) {
 		t.Rows = sliceutil.Map(t.Rows, func(row []string) []string { return sliceutil.Map(row, spelled.Replace) })
 	}
 	if h.alone {
-		*t = document.Table{Answer: t.Answer, Caption: t.Caption, Drawing: t.Drawing}
+		*t = document.Table{Answer: t.Answer, Caption: t.Caption, Drawing: t.Drawing, Columns: []string{h.Column}}
 	}
 	return nil
 }

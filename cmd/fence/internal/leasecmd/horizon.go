@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"fence/fencekit"
-	"fence/internal/experiment/sweepspec"
 )
 
 // This file has the flag --end, and reports what the horizon hides.
@@ -23,26 +22,28 @@ func (m *model) end(e *fencekit.Experiment) error {
 }
 
 // followHorizon makes the library report its check of the horizon. The rule is stored in the experiments that origins
-// describe, and the note goes below the output's table.
+// describe. The warnings are printed only if the result has no cells to hold them.
 func (m *model) followHorizon(e *fencekit.Experiment) {
 	e.OnHorizon = func(check fencekit.HorizonCheck) {
 		e.Params.End = check.End
 		for i := range m.grid {
 			m.grid[i].Params.End = check.End
 		}
-		if check.Note != "" {
-			m.horizonNote = check.Note + ". To count them, add --end finish."
+		if m.out == nil {
+			m.warnOfHorizon(check)
 		}
-		m.warnOfHorizon(check)
+		m.warned = append(m.warned, check.Warnings...)
 	}
 }
 
 // warnOfHorizon prints the warnings of a check that are new.
 func (m *model) warnOfHorizon(check fencekit.HorizonCheck) {
-	known := func(text string) bool { return slices.Contains(m.warned, text) }
-	warnings := slices.DeleteFunc(slices.Clone(check.Warnings), known)
-	m.a.RemarkEach(sweepspec.Warned(warnings))
-	m.warned = append(m.warned, warnings...)
+	for _, text := range check.Warnings {
+		if !slices.Contains(m.warned, text) {
+			m.a.Remark("warning: %s", text)
+			m.warned = append(m.warned, text)
+		}
+	}
 }
 
 // chooseEnd fixes the rule for a command that shows single runs, so that they are the runs that compare counts.

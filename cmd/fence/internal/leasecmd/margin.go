@@ -60,14 +60,6 @@ By default it tries margins of up to 80 % of the lease.`,
 			if err != nil {
 				return frame.Frame{}, err
 			}
-			var warnings []string
-			for _, d := range list {
-				one := e.Params
-				if one.Margin = d; d >= e.Params.Lease {
-					warnings = append(warnings, one.Warnings()...)
-				}
-			}
-			a.RemarkEach(sweepspec.Warned(warnings))
 			return d.sweep(ctx, m, e, list)
 		})
 }

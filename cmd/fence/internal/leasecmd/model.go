@@ -41,7 +41,6 @@ type model struct {
 	out         *cli.Output           // where the command writes to, of commands that ask it
 	gridColumns []string              // the columns of the parameters that a grid varies
 	grid        []fencekit.Experiment // the combinations of a grid; nil for other commands
-	horizonNote string                // shown below a table
 	warned      []string              // the warnings about the horizon so far
 }
 
@@ -191,8 +190,10 @@ func (m *model) experiment() (fencekit.Experiment, error) {
 		return e, err
 	}
 	if len(m.varied()) == 0 { // else no row may have these parameters, and the combinations are checked instead
-		m.a.RemarkEach(sweepspec.Warned(e.Params.Warnings()))
 		m.idle([]fencekit.Experiment{e})
+	}
+	if m.out == nil || m.print { // otherwise the cells of the result have these caveats
+		m.a.Warn(e.Params.Warnings()...)
 	}
 	return e, nil
 }
@@ -216,7 +217,7 @@ func (m *model) idle(experiments []fencekit.Experiment) {
 			continue
 		}
 		if why := sweepspec.Idle(a, experiments, m.sets); why != "" {
-			m.a.Remark("%s has no effect%s", a.Name, why)
+			m.a.Warn(a.Name + " has no effect" + why)
 		}
 	}
 }

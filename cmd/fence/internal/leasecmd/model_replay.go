@@ -51,7 +51,7 @@ func (m *model) replayed() (fencekit.Experiment, error) {
 		if s.Params.End == lease.EndFinish {
 			end = "the trial ends"
 		}
-		m.a.Remark("the schedule runs out of attempts before %s: %s", end, out)
+		m.a.Warn("the schedule runs out of attempts before " + end + ": " + out)
 	}
 	return e, nil
 }

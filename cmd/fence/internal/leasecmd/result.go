@@ -57,9 +57,6 @@ func (m *model) writeRows(e *fencekit.Experiment, f frame.Frame, p presentation)
 		return m.out.WriteRows(m.originOf(e, f), f, nil)
 	}
 	t := p.table(f)
-	if m.horizonNote != "" {
-		t.Notes = append(t.Notes, m.horizonNote)
-	}
 	if p.heat != nil {
 		if err := p.heat.addTo(t, f); err != nil {
 			return err

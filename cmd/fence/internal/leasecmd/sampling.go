@@ -90,13 +90,9 @@ func (s shown) writeRare(m *model, e *fencekit.Experiment, f frame.Frame, err er
 	o, opening := m.out, ""
 	p := presentation{chart: s.chart, heat: s.heat}
 	m.a.EndProgress()
-	switch {
-	case err != nil || cli.IsPicture(o.Format()): // only a whole experiment has an answer
-	case o.IsData():
-		m.a.Remark("%s", m.caveat(e, f))
-	default:
+	if err == nil && !cli.IsPicture(o.Format()) && !o.IsData() { // only a whole experiment has an answer
 		answer, setup := s.rare.answer(f, m.paramsOf(e)...), s.setup(m, e, f)
-		screen := screens.Rare(f, answer, setup, m.paramsOf(e))
+		screen := screens.Rare(f, answer, setup)
 		if m.chooseBrief(s.heat) {
 			return o.WriteBrief(screen)
 		}
@@ -112,7 +108,7 @@ func (s shown) writeRare(m *model, e *fencekit.Experiment, f frame.Frame, err er
 			show = s.wide
 		}
 		t := show(f)
-		t.Answer = strings.TrimSpace(opening + " " + m.caveat(e, f))
+		t.Answer = strings.TrimSpace(opening + " " + views.RareMethod(f))
 		return t
 	}
 	return m.writeResult(e, f, err, p)
@@ -124,11 +120,6 @@ func (m *model) combinations(e *fencekit.Experiment) []fencekit.Experiment {
 		return m.grid
 	}
 	return []fencekit.Experiment{*e}
-}
-
-// caveat says what the rates of a table rest on.
-func (m *model) caveat(e *fencekit.Experiment, f frame.Frame) string {
-	return views.RareCaveat(f, m.paramsOf(e)...)
 }
 
 // paramsOf returns the parameters of a command's rows.

@@ -11,12 +11,10 @@ import (
 	"fence/cmd/fence/internal/cmdline"
 	"fence/fencekit"
 	"fence/fencekit/frame"
-	"fence/fencekit/lease"
 	"fence/internal/experiment/sweepspec"
 	"fence/internal/present/document"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
-	"fence/internal/textutil"
 	"fence/plots"
 )
 
@@ -132,6 +130,7 @@ func (s shown) raiseTrials(m *model, e *fencekit.Experiment) {
 // write writes the result of an experiment, or returns its error.
 func (s shown) write(m *model, e *fencekit.Experiment, f frame.Frame, err error) error {
 	o, whole := m.out, err == nil
+	f = o.TakeCaveats(f, s.measures(m)...)
 	if isRare(e) {
 		return s.writeRare(m, e, f, err)
 	}
@@ -151,7 +150,6 @@ func (s shown) write(m *model, e *fencekit.Experiment, f frame.Frame, err error)
 	}
 	if screen != nil && m.chooseBrief(s.heat) {
 		m.a.EndProgress()
-		screen.Body = append(screen.Body, document.Prose{document.Doubt("Note:", m.horizonNote)})
 		return o.WriteBrief(screen)
 	}
 	if s.rare != nil && whole && !o.IsData() && !cli.IsPicture(o.Format()) {
@@ -165,6 +163,19 @@ func (s shown) write(m *model, e *fencekit.Experiment, f frame.Frame, err error)
 		return t
 	}
 	return m.writeResult(e, f, err, p)
+}
+
+// measures returns the columns that a picture, map or screen shows in place of the usual ones, or nil.
+func (s shown) measures(m *model) []string {
+	isPicture := cli.IsPicture(m.out.Format())
+	switch {
+	case s.heat != nil && (m.heatColumn() != "" || isPicture || s.heat.alone):
+		return []string{s.heat.Column}
+	case isPicture && m.flags.Changed("per"):
+		unit := m.flags.Lookup("per").Value.String()
+		return []string{"unlocked_applied_per_" + unit, "work_destroyed_per_" + unit}
+	}
+	return nil
 }
 
 // hasUsualParams reports whether the parameters are the published ones, so that a suggested command needs no flags.
@@ -188,21 +199,11 @@ func (s shown) setup(m *model, e *fencekit.Experiment, f frame.Frame) screens.Se
 	case isRare(e):
 		ran := *e
 		ran.Trials = int(slices.Max(views.Of(f).Numbers("trials")))
-		setup.Ran = textutil.Capitalize(briefCaption(ran))
+		setup.Ran = ran.Describe()
 	default:
 		setup.Ran = e.Describe()
 	}
 	return setup
-}
-
-// briefCaption describes an experiment for the foot of a screen. It leaves out the assumptions of rare sampling, which
-// the screen states itself.
-func briefCaption(e fencekit.Experiment) string {
-	if !isRare(&e) {
-		return e.Describe()
-	}
-	e.Sampling, e.Params.End = fencekit.PlainSampling, lease.Default().End
-	return "rare sampling; " + e.Describe()
 }
 
 // heatColumn returns the column that --heat names, or "".

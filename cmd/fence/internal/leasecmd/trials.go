@@ -85,7 +85,7 @@ func (r *ranking) run(m *model, o *cli.Output, e *fencekit.Experiment) error {
 	case cli.IsPicture(o.Format()):
 		chart := views.Distribution(cmp.Or(r.counter, r.top), r.ecdf)
 		f, err := fencekit.Trials(o.App.Ctx, *e)
-		return m.writeResult(e, f, err, presentation{chart: chart})
+		return m.writeResult(e, o.TakeCaveats(f), err, presentation{chart: chart})
 	case r.top != "":
 		f, err := fencekit.Top(o.App.Ctx, *e, r.by, r.n)
 		return m.listTrials(e, f, err, r.by.String(), nil)
@@ -93,7 +93,7 @@ func (r *ranking) run(m *model, o *cli.Output, e *fencekit.Experiment) error {
 		f, err := fencekit.Trials(o.App.Ctx, *e)
 		return m.listTrials(e, f, err, "", nil)
 	case o.IsData():
-		return streamTrials(o, e)
+		return m.streamTrials(e)
 	}
 	return m.firstTrials(e)
 }
@@ -177,9 +177,10 @@ func (m *model) firstTrials(e *fencekit.Experiment) error {
 // listTrials writes a table of single trials, or returns its error. Counter is the one that ranks them, if any.
 func (m *model) listTrials(e *fencekit.Experiment, f frame.Frame, err error, counter string, notes []string) error {
 	o, answer := m.out, ""
+	f = o.TakeCaveats(f)
 	switch {
 	case isRare(e):
-		answer = views.RareTrialsAnswer(&e.Params)
+		answer = views.RareTrialsAnswer
 	case err == nil && !o.IsData():
 		screen := screens.Trials(f, counter, e.Trials)
 		if o.WantsBrief() {
@@ -199,13 +200,20 @@ func (m *model) listTrials(e *fencekit.Experiment, f frame.Frame, err error, cou
 }
 
 // streamTrials writes rows as they come, so that memory does not grow with them.
-func streamTrials(o *cli.Output, e *fencekit.Experiment) error {
+func (m *model) streamTrials(e *fencekit.Experiment) error {
+	o, first := m.out, *e
+	first.Trials, first.Progress = min(e.Trials, 2), nil
+	sample, err := fencekit.Trials(o.App.Ctx, first) // a stream has no cells for its caveats
+	if err != nil {
+		return o.Interrupted(err)
+	}
+	o.TakeCaveats(sample)
+	e.OnHorizon = m.warnOfHorizon
 	w := bufio.NewWriterSize(o, 1<<16)
 	s := &rowStream{w: w, format: o.Format()}
 	fill := streamPlain
 	if isRare(e) {
 		fill = streamWeighted
-		o.App.Remark("%s", views.RareTrialsAnswer(&e.Params))
 	}
 	columns, err := fill(o.App.Ctx, e, s)
 	o.App.EndProgress()

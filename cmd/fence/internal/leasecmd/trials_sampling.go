@@ -49,7 +49,7 @@ func weightedTrials(ctx context.Context, e fencekit.Experiment) (frame.Frame, er
 	}
 	others := f.Columns()[2:]
 	ordered := frame.Must(f.Select(append([]string{"seed", "posture"}, others...)...))
-	return frame.Must(ordered.Sort(frame.Asc("seed"))).WithCaption(f.Caption()), err
+	return frame.Must(ordered.Sort(frame.Asc("seed"))), err
 }
 
 // streamWeighted writes the rows of rare sampling in batches, and returns a frame with their columns.

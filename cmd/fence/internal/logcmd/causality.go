@@ -110,7 +110,7 @@ func (c *causality) run(name string) error {
 		return err
 	}
 	defer c.o.Close()
-	c.in.RemarksShown = question == "" && render.ShowsNotes(c.o)
+	c.in.RemarksShown = question == "" && c.o.IsTable() && !c.o.IsData()
 	logs, err := c.in.Read(name, false)
 	if err != nil {
 		return err
@@ -147,7 +147,7 @@ func (c *causality) run(name string) error {
 		return err
 	}
 	wrong := h.WrongStamps()
-	return render.Found(c.o, c.in.RemarksShown, len(wrong), wrong)
+	return render.Found(c.o, question == "" && render.ShowsNotes(c.o), len(wrong), wrong)
 }
 
 // question returns the flag that asks something, "" for none, and refuses several.

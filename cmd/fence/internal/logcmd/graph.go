@@ -66,5 +66,5 @@ func remarkOnReading(o *cli.Output, l *trace.Log) {
 	if err != nil {
 		notes = []string{"the graph may be wrong: " + err.Error()}
 	}
-	o.App.RemarkEach(notes)
+	o.App.Warn(notes...)
 }

@@ -110,10 +110,10 @@ func Costs(a *cli.App) *cobra.Command {
 		options.Algorithms = costAlgorithms(a, f, *algorithms, options.Settings)
 		runinput.KnobRemarks(o, *set)
 		if options.EachRun || options.Rows != "" {
-			return writeDetails(a, o, f, options, *measure)
+			return writeDetails(o, f, options, *measure)
 		}
 		if cli.IsPicture(o.Format()) {
-			return drawCosts(a, o, newCostPicture(f, options, fs.Changed("n"), *measure))
+			return drawCosts(o, newCostPicture(f, options, fs.Changed("n"), *measure))
 		}
 		return writeCosts(a, o, f, options)
 	})
@@ -200,27 +200,26 @@ func costSettings(sizes string, set []string) ([]protocol.Setting, error) {
 	return all, nil
 }
 
-// measureCosts runs the algorithms, and remarks on runs that did not end.
-func measureCosts(a *cli.App, f *protocol.Family, options protocol.CostOptions) (frame.Frame, error) {
-	a.RemarkEach(knobcheck.InSweep(a.Ctx, f, options).All())
+// measureCosts runs the algorithms, and passes the caveats of the rows to the output. It prints what the rows assume,
+// and only data files repeat that.
+func measureCosts(o *cli.Output, f *protocol.Family, options protocol.CostOptions) (frame.Frame, error) {
+	a := o.App
+	a.Warn(knobcheck.InSweep(a.Ctx, f, options)...)
 	options.Progress = a.Progress("runs")
 	rows, err := f.Costs(a.Ctx, options)
 	a.EndProgress()
 	if err := cmp.Or(a.Ctx.Err(), err); err != nil {
 		return rows, err
 	}
-	if options.EachRun || options.Rows != "" { // the caption counts the runs that are left out
+	for _, text := range evidence.Texts(rows.Notes(), evidence.Assumption) {
+		a.Remark("%s", text)
+	}
+	rows = o.TakeCaveats(rows)
+	if o.IsData() {
 		return rows, nil
 	}
-	if n := views.Of(rows).Sum("unfinished_runs"); n > 0 {
-		a.Remark("%.0f runs did not finish and are left out of the means; fence run shows why", n)
-	}
-	return rows, nil
-}
-
-// costsCaption returns the caption of a table or picture. It omits the remarks that measureCosts has printed.
-func costsCaption(rows frame.Frame) string {
-	return evidence.Without(rows, evidence.Warning, evidence.Assumption).Caption() + presetLeases(rows)
+	rows = evidence.Without(rows, evidence.Assumption)
+	return rows.WithCaption(rows.Caption() + presetLeases(rows)), nil
 }
 
 func presetLeases(rows frame.Frame) string {
@@ -230,20 +229,17 @@ func presetLeases(rows frame.Frame) string {
 	return ""
 }
 
-func drawCosts(a *cli.App, o *cli.Output, p costPicture) error {
-	rows, err := measureCosts(a, p.family, p.options)
+func drawCosts(o *cli.Output, p costPicture) error {
+	rows, err := measureCosts(o, p.family, p.options)
 	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(views.Of(rows).Numbers("violated_pct"), func(x float64) bool { return x > 0 }) {
-		a.Remark("some runs violate a rule; to see how many, write a table with the same settings")
-	}
-	figure, err := p.figure(rows.WithCaption(costsCaption(rows)))
+	figure, err := p.figure(rows)
 	return o.WritePictureOf(cli.FromResult(views.OriginOfCosts(p.family, p.options, rows)), figure, err)
 }
 
 func writeCosts(a *cli.App, o *cli.Output, f *protocol.Family, options protocol.CostOptions) error {
-	rows, err := measureCosts(a, f, options)
+	rows, err := measureCosts(o, f, options)
 	if err != nil {
 		return err
 	}
@@ -262,7 +258,7 @@ func writeCosts(a *cli.App, o *cli.Output, f *protocol.Family, options protocol.
 		if o.Flags().Wide {
 			t = views.Wide(3)(rows)
 		}
-		t.Caption, t.Answer = costsCaption(rows), screens.Opening(screen)
+		t.Answer = screens.Opening(screen)
 		return t
 	})
 }

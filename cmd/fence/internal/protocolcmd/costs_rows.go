@@ -15,8 +15,8 @@ import (
 )
 
 // writeDetails writes or draws a table with a row for each run, takeover or step of time.
-func writeDetails(a *cli.App, o *cli.Output, f *protocol.Family, options protocol.CostOptions, measure string) error {
-	rows, err := measureCosts(a, f, options)
+func writeDetails(o *cli.Output, f *protocol.Family, options protocol.CostOptions, measure string) error {
+	rows, err := measureCosts(o, f, options)
 	if err != nil {
 		return err
 	}
@@ -27,12 +27,10 @@ func writeDetails(a *cli.App, o *cli.Output, f *protocol.Family, options protoco
 		return name != "twin" && frame.Must(rows.GroupBy(name)).Len() > 1
 	})
 	if cli.IsPicture(o.Format()) {
-		rows = rows.WithCaption(costsCaption(rows))
 		figure, err := views.ForPaper(detailFigure(rows, series, measure, questionOf(f, options.Settings)))
 		return o.WritePictureOf(cli.FromResult(origin), figure, err)
 	}
 	return o.WriteRows(origin, rows, func(rows frame.Frame) *document.Table {
-		rows = rows.WithCaption(costsCaption(rows))
 		if o.Flags().Wide {
 			return views.Wide(last + 1)(rows)
 		}

@@ -110,7 +110,7 @@ func solveGPS(o *cli.Output, cmd *cobra.Command, name string, speed float64, tru
 		return err
 	}
 	for _, remark := range x.Remarks {
-		o.App.Remark("%s: %s", name, remark)
+		o.App.Warn("in reading " + name + ": " + remark)
 	}
 	x.Speed, x.TrustClock = speed, trustClock
 	solutions, err := x.Solve()

@@ -1,0 +1,134 @@
+// Package caveats lists the caveats of a result, for the writers of the commands and of package study. Most caveats are
+// stored in the notes of cells. The others depend on the rows that are shown together, and are computed here.
+package caveats
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+
+	"fence/fencekit/frame"
+	"fence/internal/evidence"
+	"fence/internal/experiment/rowinfo"
+	"fence/internal/experiment/sweepspec"
+	"fence/internal/label"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+)
+
+// Of returns the caveats that concern the named columns or the parameters of a result. It ignores unknown names.
+func Of(f frame.Frame, shown []string) []evidence.Caveat {
+	if f.Notes() == nil {
+		return nil
+	}
+	columns := sliceutil.Where(evidence.Columns(f), func(c frame.Column) bool {
+		return isParameter(c) || slices.Contains(shown, c.Name)
+	})
+	part := frame.Must(frame.New(columns...))
+	return slices.Concat(ScaledWork(part.Notes()), evidence.Caveats(part), bounds(f, columns), violations(part))
+}
+
+func isParameter(c frame.Column) bool { return c.Role().Kind == frame.RoleParameter }
+
+// ScaledWork returns a caveat if the notes are those of several leases with the default work. A longer lease then seems
+// safer than it is.
+func ScaledWork(notes []frame.Note) []evidence.Caveat {
+	if len(sliceutil.Distinct(evidence.OfKind(notes, evidence.ScaledWork))) < 2 {
+		return nil
+	}
+	return []evidence.Caveat{{Kind: evidence.ScaledWork,
+		Fact:   "the default work grows with the lease, so the leases are not compared on equal work",
+		Remedy: "to compare leases, set work to a time, such as uniform(390ms,2850ms)"}}
+}
+
+// violations returns a caveat about the algorithms that broke a promised rule, since an algorithm can look cheap by
+// being wrong.
+func violations(f frame.Frame) []evidence.Caveat {
+	if evidence.OfKind(f.Notes(), evidence.Violated) == nil {
+		return nil
+	}
+	var items []string
+	if groups, err := f.GroupBy("algorithm"); err != nil {
+		items = append(items, "an algorithm "+describeViolations(f)+whereViolated(f))
+	} else {
+		for _, part := range groups.All() {
+			if evidence.OfKind(part.Notes(), evidence.Violated) != nil {
+				algorithm := frame.Must(part.Column("algorithm")).Text(0)
+				items = append(items, algorithm+" "+describeViolations(part)+whereViolated(part))
+			}
+		}
+	}
+	return []evidence.Caveat{{Kind: evidence.Violated, Fact: "in this experiment, " + textutil.Join(items, "and")}}
+}
+
+// whereViolated names the parameter values to which the violations in some rows are confined, or returns "".
+func whereViolated(rows frame.Frame) string {
+	const mostNamed = 3
+	var conditions []string
+	for _, c := range sliceutil.Where(evidence.Columns(rows), isParameter) {
+		var values []string
+		groups := frame.Must(rows.GroupBy(c.Name))
+		for _, part := range groups.All() {
+			if evidence.OfKind(part.Notes(), evidence.Violated) != nil {
+				values = append(values, "“"+sweepspec.Typed(frame.Must(part.Column(c.Name)), 0)+"”")
+			}
+		}
+		if len(values) < groups.Len() && len(values) <= mostNamed {
+			conditions = append(conditions, sweepspec.Bare(c.Name)+" "+textutil.Join(values, "or"))
+		}
+	}
+	if conditions == nil {
+		return ""
+	}
+	return " (only with " + textutil.Join(conditions, "and") + ")"
+}
+
+// describeViolations says which rules the rows of a frame broke, and how often.
+func describeViolations(f frame.Frame) string {
+	byValue := func(a, b frame.Note) int { return cmp.Compare(a.Value, b.Value) }
+	notes := f.Notes()
+	slices.SortStableFunc(notes, byValue)
+	text := "violated a guaranteed rule"
+	if rules := evidence.Texts(notes, evidence.Rule); rules != nil {
+		quoted := sliceutil.Map(rules, func(rule string) string { return "“" + label.Rule(rule) + "”" })
+		text = "violated the rule " + textutil.Join(quoted, "or")
+	}
+	if worst := slices.MaxFunc(evidence.OfKind(notes, evidence.Violated), byValue); worst.Value > 0 {
+		return fmt.Sprintf("%s in up to %.3g %% of runs", text, worst.Value)
+	}
+	if seed, err := f.Column("seed"); err == nil { // each row is a run
+		isViolation := func(row int) bool { return evidence.OfKind(seed.Notes(row), evidence.Violated) != nil }
+		return text + " in " + textutil.Count(sliceutil.Count(sliceutil.UpTo(f.Rows()), isViolation), "run")
+	}
+	return text + " in some runs"
+}
+
+// bounds returns a caveat about the columns whose true values may lie outside their intervals, for each reason.
+func bounds(f frame.Frame, columns []frame.Column) []evidence.Caveat {
+	if evidence.OfKind(f.Notes(), evidence.Low, evidence.High) == nil {
+		return nil
+	}
+	var reasons []string
+	labels := map[string][]string{} // by reason
+	for _, c := range columns {
+		lowName, highName := evidence.LimitNames(c)
+		low, errLow := f.Column(lowName)
+		high, errHigh := f.Column(highName)
+		if errLow != nil || errHigh != nil {
+			low, high = c, c
+		}
+		for row := range c.Len() {
+			from, to := sweepspec.Number(low, row), sweepspec.Number(high, row)
+			widerFrom, widerTo, why := evidence.Widened(from, to, c.Notes(row))
+			if !c.Role().Limit && !math.IsNaN(to) && (widerFrom < from || widerTo > to) {
+				reasons = append(reasons, why[0])
+				labels[why[0]] = append(labels[why[0]], rowinfo.LabelOf(c).Words)
+			}
+		}
+	}
+	return sliceutil.Map(sliceutil.Distinct(reasons), func(reason string) evidence.Caveat {
+		return evidence.Caveat{Kind: evidence.High, Fact: "the true " +
+			textutil.Join(sliceutil.Distinct(labels[reason]), "and") + " may be far from the values shown, because " + reason}
+	})
+}
