@@ -181,6 +181,11 @@ func CompareMargins(ctx context.Context, e Experiment, margins []time.Duration) 
 		return curves, err
 	}
 	all, err := frame.Concat(curves, references)
+	// Only a reader of the differences needs to know that they have two baselines, so the caption does not say so.
+	isDifference := func(c frame.Column) bool { return c.Role().Kind == frame.RoleDifference }
+	all = evidence.AddWhere(evidence.Without(all, evidence.Baseline), isDifference, func(int) []frame.Note {
+		return []frame.Note{evidence.Doubt(evidence.Baseline, "the differences have two baselines", 0)}
+	})
 	return evidence.Described(all, evidence.WithoutCaveats(curves).Caption()), err
 }
 

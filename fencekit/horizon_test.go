@@ -108,7 +108,7 @@ func TestTheCaptionNamesTheBiasOfTheStart(t *testing.T) {
 		e, _ := withSettings(t, settings)
 		e.Trials = 10
 		caption := frame.Must(Compare(t.Context(), e)).Caption()
-		if strings.Contains(strings.ToLower(caption), longStallsNote) != want {
+		if strings.Contains(strings.ToLower(caption), longStalls.Fact) != want {
 			t.Errorf("%s: the caption is %q", settings, caption)
 		}
 	}

@@ -29,16 +29,18 @@ type caveatRun struct {
 	args    string
 	refuses string // the formats that the command has only with other arguments
 	isInput string // further formats that have no place for a sentence
+	isSlow  bool   // short mode tries only one format
 }
 
 // caveatRuns has the commands that need arguments, or would be slow without. Any other command runs without arguments.
 var caveatRuns = map[string]caveatRun{
-	"advise":            {args: "--outages 45s"},
-	"atomicity nested":  {args: "data/exercises/nested-trip.txt"},
+	"advise":            {args: "--outages 45s", isSlow: true},
+	"atomicity nested":  {args: "data/exercises/nested-trip.txt", isSlow: true},
 	"audit":             {args: "data/elections/k8s-clean", isInput: "json"},
 	"causality":         {args: "checkout"},
 	"clock":             {args: "data/clocks/drawn-tracking.log"},
-	"columns":           {},
+	"claims":            {isSlow: true},
+	"atomicity crashes": {isSlow: true},
 	"compare":           {args: "--trials 5"},
 	"control":           {args: "--trials 5"},
 	"costs":             {args: "mutex -n 2,3 --runs 2"},
@@ -56,8 +58,12 @@ var caveatRuns = map[string]caveatRun{
 	"snapshot cut":      {args: "snapshot/chandy-lamport"},
 	"snapshot lattice":  {args: "two-edits"},
 	"snapshot solve":    {args: "exam"},
-	"snapshot exercise": {},
 	"sources":           {args: "--trials 5"},
+	"time errors":       {isSlow: true},
+	"time offsets":      {args: "clocksync/ntp -n 1"},
+	"time precision":    {isSlow: true},
+	"time seismic":      {isSlow: true},
+	"time wedge":        {args: "clocksync/ntp -n 1"},
 	"trials":            {args: "--trials 5"},
 }
 
@@ -137,7 +143,11 @@ func TestEveryCommandSavesACaveatInEveryFormat(t *testing.T) {
 		}
 		run := caveatRuns[name]
 		commands++
-		for _, form := range withOnePicture(formsOf(cmd), commands) {
+		forms := withOnePicture(formsOf(cmd), commands)
+		if run.isSlow && testing.Short() {
+			forms = forms[commands%len(forms):][:1]
+		}
+		for _, form := range forms {
 			if slices.Contains(slices.Concat(inputFormats, strings.Fields(run.refuses+" "+run.isInput)), form) {
 				continue
 			}
@@ -178,8 +188,9 @@ var knownCaveats = []struct{ line, phrase string }{
 	{"grid --vary margin=0s,1s --vary sources=pauses,all --heat work_destroyed_per_hour", "7 % of the damage per hour"},
 	{leadOfKubernetes + "--set lease=10s --set deadline=9s", "two replicas can lead"},
 	{leadOfKubernetes + "--set outage=1s", "outage had no effect"},
+	{"run locks/kubernetes --set lease=10s --set deadline=9s", "two replicas can lead"},
 	{partitionedEtcd, "etcd violated the rule"},
-	{"audit data/elections/k8s-sigstop/cp-a.log data/elections/patroni-clean", "unknown"},
+	{"audit data/elections/k8s-sigstop/cp-a.log data/elections/patroni-clean", "only cp-a mentions"},
 }
 
 func TestKnownCaveatsAppearOnceInEveryFormat(t *testing.T) {
@@ -195,7 +206,8 @@ func TestKnownCaveatsAppearOnceInEveryFormat(t *testing.T) {
 			}
 			t.Run(c.line+"/"+form, func(t *testing.T) {
 				text := saveQuietly(t, c.line, form)
-				if n := strings.Count(text, c.phrase); n != 1 {
+				isVerdict := cmd.Name() == "audit" // a report gives the reason in its answer, and again with each verdict
+				if n := strings.Count(text, c.phrase); n == 0 || n > 1 && !isVerdict {
 					t.Errorf("%q appears %d times, want once:\n%s", c.phrase, n, text)
 				}
 			})

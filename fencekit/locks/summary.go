@@ -59,11 +59,6 @@ func reviewLog(l *trace.Log) (changed, remarks []string) {
 			remarks = append(remarks, "warning: "+knob+" had no effect: "+why)
 		}
 	}
-	if notFound == nil {
-		for _, text := range reviewTimings(preset, s.Knobs) {
-			remarks = append(remarks, "warning: "+text)
-		}
-	}
 	for _, text := range assumptions(s) {
 		remarks = append(remarks, "note: "+text)
 	}

@@ -9,6 +9,8 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/renewal"
 	"fence/fencekit/trace"
+	"fence/internal/evidence"
+	"fence/internal/sliceutil"
 )
 
 // evaluated returns the knobs that the log header of a run records.
@@ -75,7 +77,8 @@ func TestShorterLeasesBreakNoRule(t *testing.T) {
 
 func TestIndependentTimingsAreReviewed(t *testing.T) {
 	review := func(name, knobs string) string {
-		return strings.Join(reviewTimings(frame.Must(Family.Algorithm(name)), evaluated(t, name, knobs)), "\n")
+		texts := reviewTimings(frame.Must(Family.Algorithm(name)), evaluated(t, name, knobs))
+		return strings.Join(sliceutil.Map(evidence.AsCaveats(texts...), evidence.Caveat.String), "\n")
 	}
 	for _, a := range Family.Algorithms {
 		c := frame.Must(Family.Config(a.Name, protocol.Setting{}))
@@ -117,12 +120,5 @@ func TestIndependentTimingsAreReviewed(t *testing.T) {
 		if !strings.Contains(got, c.want) || c.want == "" && got != "" || strings.Contains(got, "\n") {
 			t.Errorf("%s %s: got %q, want one line with %q", c.name, c.knobs, got, c.want)
 		}
-	}
-}
-
-func TestTimingWarningsReachRuns(t *testing.T) {
-	const want = `warning: this run uses your values, but fence advise --lease 5s --retry 2s says: "lease = 5s`
-	if got := strings.Join(summary(run(t, "kubernetes", 3, 1, "lease=5s")), "\n"); !strings.Contains(got, want) {
-		t.Errorf("the summary lacks %q:\n%s", want, got)
 	}
 }

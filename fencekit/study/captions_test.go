@@ -112,7 +112,7 @@ func TestAShortCaptionSaysThatWorkGrowsWithTheLease(t *testing.T) {
 
 func TestAFigureSaysThatTheHorizonLowersAllDamage(t *testing.T) {
 	f := Sweep("pause=8s,16s", "trials=20").Plot("pause", "work_destroyed_per_trial")
-	wantAll(t, "the caption", f.Figure().Caption, "Other counts of damage", "long pauses", "end=finish")
+	wantAll(t, "the caption", f.Figure().Caption, "Some damage is not counted")
 	if notes := Stack(f, f).caveats(); len(notes) != 1 {
 		t.Errorf("Save would print %q, want one note", notes)
 	}
@@ -135,7 +135,7 @@ func TestCaptionsRepeatTheWarningsOfAFamily(t *testing.T) {
 	table := SweepFamily(&locks.Family, "algorithm=consul", "lease=5s,30s", "outages=1", "runs=2")
 	_, caption, _ := table.Plot("lease", "sent").Words()
 	if !strings.Contains(caption, "Consul refuses") || !strings.Contains(caption, "requests fail at once") ||
-		!strings.Contains(table.String(), "Warning") {
+		!strings.Contains(unwrapped(table.String()), "Consul refuses") {
 		t.Errorf("the figure says %q, and the table\n%v", caption, table)
 	}
 }

@@ -90,7 +90,9 @@ func TestACachedSweepKeepsItsNoteAndWarnings(t *testing.T) {
 		if strings.Count(got, "warning: step-every") != 1 {
 			t.Errorf("the warnings are %q", got)
 		}
-		if got := table.Where("lease", "5s").Remarks(); len(got) != 2 || !strings.Contains(got[1], "Up to about 8 %") {
+		short := table.Where("lease", "5s")
+		wantAll(t, "the table", unwrapped(short.String()), "Up to about 8 %", "step-every = 1h")
+		if got := short.Remarks(); len(got) != 2 || !strings.Contains(got[1], "end=finish") {
 			t.Errorf("the remarks are %q", got)
 		}
 	}

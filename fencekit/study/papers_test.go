@@ -241,9 +241,6 @@ func TestCaptionsNameWhatDecidesThePicture(t *testing.T) {
 	elections := SweepFamily(&election.Family, "algorithm=ring,raft", "n=3,5", "runs=2").Plot("n", "messages")
 	checkCaption(t, elections, "starters=1", true)
 	checkCaption(t, elections, "acknowledgements", true)
-	for pause, want := range map[string]bool{"pause=0s": false, "pause=3s": true} {
-		checkCaption(t, leaderSweep(pause, "runs=2").Plot("n", "lost_per_hour"), "counts as a holder", want)
-	}
 }
 
 func TestLabelOfALineMovesOffTheCurves(t *testing.T) {

@@ -9,7 +9,6 @@ import (
 	"fence/fencekit/election"
 	"fence/fencekit/frame"
 	"fence/fencekit/locks"
-	"fence/fencekit/protocol"
 	"fence/internal/evidence"
 	"fence/internal/experiment/rowinfo"
 )
@@ -78,15 +77,5 @@ func TestRunsThatNeverElectHaveNoLeader(t *testing.T) {
 	got := mistake(func() { single.CDF("leaderless_ms").Save(filepath.Join(t.TempDir(), "cdf.svg")) })
 	if !strings.Contains(got, "without a leader") {
 		t.Errorf("a CDF without any value gives the error %q", got)
-	}
-}
-
-func TestOneRunOfAScriptedFaultPrintsNoWarningAboutRates(t *testing.T) {
-	s := protocol.Setting{N: 2}.With("lead", "10m").With("renew", "1s").With("fault", "at 3s crash leader")
-	for runs, want := range map[int]int{1: 0, 2: 1} {
-		o := protocol.CostOptions{Algorithms: []string{"plain"}, Settings: []protocol.Setting{s}, Runs: runs}
-		if got := knobRemarks(t.Context(), &locks.Family, o).Conflicts; len(got) != want {
-			t.Errorf("%d runs: got the warnings %q, want %d", runs, got, want)
-		}
 	}
 }

@@ -104,9 +104,9 @@ func TestSavedTablesKeepTheNoteOnTheHorizon(t *testing.T) {
 	t.Chdir(t.TempDir())
 	table := Sweep("lease=5s,10s", "trials=200").Select("unlocked_applied_per_trial")
 	for _, name := range []string{"t.tex", "t.md", "t.html", "t.txt"} {
-		wantAll(t, name, strings.ReplaceAll(html.UnescapeString(saved(table, name)), "\n% ", " "), "counts them.")
+		wantAll(t, name, strings.ReplaceAll(html.UnescapeString(saved(table, name)), "\n% ", " "), "undercounted too")
 	}
-	if tex := saved(table, "t.tex"); strings.Contains(tex[strings.Index(tex, `\begin`):], "counts them") {
+	if tex := saved(table, "t.tex"); strings.Contains(tex[strings.Index(tex, `\begin`):], "end=finish") {
 		t.Errorf("the advice is part of the paper:\n%s", tex)
 	} else if !strings.Contains(tex[strings.Index(tex, `\caption`):], "undercounted too") {
 		t.Errorf("the caption lacks the bias:\n%s", tex)

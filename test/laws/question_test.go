@@ -15,6 +15,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
+	"fence/internal/evidence"
 	"fence/internal/experiment/knobcheck"
 	"fence/internal/experiment/sweepspec"
 )
@@ -155,8 +156,11 @@ func (q question) askLocks() (a answer, err error) {
 		return a, err
 	}
 	c.Options.Judged = false
-	a.warnings = knobcheck.InSweep(context.Background(), &locks.Family, c.Options).All()
+	a.warnings = knobcheck.InSweep(context.Background(), &locks.Family, c.Options)
 	a.Frame, err = locks.Family.Costs(context.Background(), c.Options)
+	for _, caveat := range evidence.Caveats(a.Frame) {
+		a.warnings = append(a.warnings, caveat.String())
+	}
 	return a, err
 }
 

@@ -8,16 +8,6 @@ import (
 	"fence/fencekit/protocol"
 )
 
-func TestTimingWarningsReachSweeps(t *testing.T) {
-	const want = `warning: this run uses your values, but fence advise --lease 5s --retry 2s says: "lease = 5s`
-	o := protocol.CostOptions{Algorithms: []string{"etcd", "kubernetes"},
-		Settings: protocol.Vary(protocol.Sizes(3), "lease", "15s", "5s", "8s")}
-	got := InSweep(t.Context(), &locks.Family, o).All()
-	if len(got) != 1 || !strings.HasPrefix(got[0], want) || !strings.HasSuffix(got[0], "about 1 more row)") {
-		t.Errorf("the sweep warns %q", got)
-	}
-}
-
 func TestAKnobThatEveryClientOverrides(t *testing.T) {
 	for knobs, want := range map[string]bool{
 		"P1.lease=15s P2.lease=15s":               true, // the preset's renew follows each client's lease
@@ -35,7 +25,7 @@ func TestAKnobThatEveryClientOverrides(t *testing.T) {
 		if _, err := locks.Family.Config("etcd", o.Settings[0]); err != nil {
 			t.Fatal(err)
 		}
-		got := InSweep(t.Context(), &locks.Family, o).Unused
+		got := InSweep(t.Context(), &locks.Family, o)
 		if warns := len(got) == 1 && strings.Contains(got[0], "P1.lease"); warns != want {
 			t.Errorf("%s: got the warnings %q", knobs, got)
 		}

@@ -64,11 +64,10 @@ func TestRemarks(t *testing.T) {
 	for words, want := range map[string]string{
 		"lease=3s,5s":              "",
 		"drift=100,200":            "drift has no effect",
-		"margin=1s,4s":             "warning: ",
 		"pause-p=0.5 pause-rate=1": "pause-p has no effect",
 	} {
 		g, err := ReadGrid(strings.Fields(words), noFile)
-		got := strings.Join(append(g.Remarks, g.Warnings...), "\n")
+		got := strings.Join(g.Remarks, "\n")
 		if err != nil || !strings.HasPrefix(got, want) || want == "" && got != "" {
 			t.Errorf("%s: got %q, %v, want %q", words, got, err, want)
 		}
