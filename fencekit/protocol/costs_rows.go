@@ -175,15 +175,24 @@ func (m measurement) stepTable(ctx context.Context, rows []cost, o CostOptions) 
 	return details{append(columns, repeated(counts, of)...), of}, nil
 }
 
+// stepRows returns the rows of one setting. Most runs do the same in a step, but a rare fault changes all of it, so the
+// limits allow for 3/n unseen runs in which the step is empty, or has a second leader's writes.
 func (m measurement) stepRows(setting *cost, sums [][3]means.Sums) []stepRow {
+	writes := 1.0 // of a leader that works throughout a step
+	for _, step := range sums {
+		writes = max(writes, step[0].Sum/float64(max(step[0].N, 1)))
+	}
 	steps := make([]stepRow, len(sums))
 	for i := range steps {
 		steps[i] = stepRow{setting: setting, from: time.Duration(i) * m.step}
 		for k, measure := range stepMeasures {
 			v, scale := sums[i][k].Mean(measure.kind, 0.95), measure.scale(m.step)
+			unseen, room := interval.RuleOfThree(sums[i][k].N, 0.95).High, writes
 			if measure.kind == means.Share {
-				v.High = min(v.High, 1)
+				v.High, room = min(v.High, 1), 1-v.Estimate
 			}
+			v.Low = min(v.Low, v.Estimate*(1-unseen))
+			v.High = max(v.High, v.Estimate+float64(unseen*room))
 			steps[i].results[k] = interval.Interval{Estimate: v.Estimate * scale, Low: max(v.Low, 0) * scale,
 				High: v.High * scale}
 		}
