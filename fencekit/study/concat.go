@@ -3,6 +3,7 @@ package study
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -229,6 +230,9 @@ func (t Table) withoutColumn(settings []string) []string {
 	})
 }
 
+// rowsArgument finds what the rows of a sweep are, unless they are means. Only the command records that.
+var rowsArgument = regexp.MustCompile(`(?:^fence |["-]rows[ =']+)(trials|runs|takeovers|[\d.][^ "']*)`)
+
 // settings returns an object with the values that all rows of the sweep share, and that decide their results. It
 // includes the defaults that the origin omits.
 func (o origin) settings() origin {
@@ -237,6 +241,9 @@ func (o origin) settings() origin {
 		if slices.Contains([]string{"family", "n", "sampling", "functions"}, m.Key) {
 			members = append(members, m)
 		}
+	}
+	if match := rowsArgument.FindStringSubmatch(o.text("command")); match != nil {
+		members = append(members, member("rows", match[1]))
 	}
 	var defaults []jsonobject.Member
 	if o.text("params") != "" {

@@ -54,7 +54,7 @@
 // The measure in "precision=" is any column with an interval, and a counter's name means its _per_trial column. A _diff
 // measure needs a second posture or versus. The baseline runs as many trials as the rows compared with it; if all
 // measures are differences, its cell in the column precise is empty. A plot of sums over unequal numbers of trials is
-// refused.
+// refused, also after [Concat].
 //
 // # Columns and plots
 //

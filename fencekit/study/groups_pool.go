@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/interval"
 	"fence/fencekit/nb"
 	"fence/internal/evidence"
 	"fence/internal/experiment/rowinfo"
@@ -26,9 +27,10 @@ func (g Groups) pooledParts(names []string) (_ Table, ok bool) {
 		len(t.origins()) < 2 {
 		return t, false
 	}
-	// A parameter of Concat comes from no sweep. It may only name the parts, or it may stand for other settings.
-	swept := sliceutil.Where(t.parameters, func(name string) bool { return originsIn(notesIn(t.column(name))) != nil })
-	if pooled, ok := t.pooledBy(sliceutil.Distinct(slices.Concat(g.by, swept)), names); ok {
+	if slices.ContainsFunc(sliceutil.Map(names, t.column), isSum) { // a total means little without them
+		names = sliceutil.Distinct(slices.Concat(names, sliceutil.Where([]string{"trials", "runs"}, t.has)))
+	}
+	if pooled, ok := t.pooledBy(sliceutil.Distinct(slices.Concat(g.by, t.sweptParameters())), names); ok {
 		if labels := t.varying(pooled.parameters...); labels != nil {
 			pooled = pooled.noting("pooled over " + textutil.Join(labels, "and"))
 		}
@@ -37,10 +39,16 @@ func (g Groups) pooledParts(names []string) (_ Table, ok bool) {
 	return t.pooledBy(sliceutil.Distinct(slices.Concat(g.by, t.parameters)), names)
 }
 
+// sweptParameters returns the parameters that come from a sweep. One of Concat does not: it may only name the parts, or
+// it may stand for other settings.
+func (t Table) sweptParameters() []string {
+	return sliceutil.Where(t.parameters, func(name string) bool { return originsIn(notesIn(t.column(name))) != nil })
+}
+
 // pooledBy pools the rows that agree in the keys, if all such rows are parts of one experiment.
 func (t Table) pooledBy(keys, names []string) (_ Table, ok bool) {
 	experiments, first := t.rowsByKey(keys), t.column(names[0])
-	areOthers := func(rows []int) bool { return !t.areParts(rows, first) }
+	areOthers := func(rows []int) bool { return !t.areParts(rows, first, keys) }
 	if len(experiments) == t.f.Rows() || slices.ContainsFunc(experiments, areOthers) {
 		return t, false
 	}
@@ -52,9 +60,8 @@ func (t Table) pooledBy(keys, names []string) (_ Table, ok bool) {
 		pooled.f = nb.Must(pooled.f.Drop(counts...))
 		pooled = t.withWeightedEstimate(pooled, t.column(name), experiments)
 	}
-	pooled.f = evidence.Without(pooled.f, evidence.Violated).WithNotes(func(i int) []frame.Note {
-		return append(pooledViolations(first, experiments[i]), sharedSeedsWarning(first, experiments[i])...)
-	})
+	violations := func(i int) []frame.Note { return pooledViolations(first, experiments[i]) }
+	pooled.f = evidence.Without(pooled.f, evidence.Violated).WithNotes(violations)
 	return pooled.withDistinctTrials(), true
 }
 
@@ -76,12 +83,13 @@ func (t Table) rowsByKey(keys []string) (groups [][]int) {
 	return groups
 }
 
-// areParts reports whether some rows repeat one experiment, judging by the notes in a column.
-func (t Table) areParts(rows []int, c frame.Column) bool {
-	// A remark may name a filter or a mean whose column is gone.
+// areParts reports whether some rows that agree in the keys repeat one experiment, judging by the notes in a column.
+func (t Table) areParts(rows []int, c frame.Column, keys []string) bool {
+	// A remark may name a filter or a mean whose column is gone, or the baseline of a difference.
 	remarks := func(row int) []frame.Note {
 		return sliceutil.Where(c.Notes(row), func(n frame.Note) bool {
-			return n.Kind == evidence.Remark || evidence.Restated(n) != "" && !t.has(evidence.Restated(n))
+			isOfDroppedColumn := evidence.Restated(n) != "" && !t.has(evidence.Restated(n))
+			return n.Kind == evidence.Remark || n.Kind == evidence.Baseline || isOfDroppedColumn
 		})
 	}
 	var sweeps []frame.Note
@@ -93,7 +101,7 @@ func (t Table) areParts(rows []int, c frame.Column) bool {
 		}
 		sweeps = append(sweeps, own...)
 	}
-	return t.withoutColumn(differingSettings(originsIn(sweeps))) == nil
+	return Table{f: nb.Must(t.f.Select(keys...))}.withoutColumn(differingSettings(originsIn(sweeps))) == nil
 }
 
 // pooledViolations returns the note on the share of all the rows' runs that broke a rule, or nil if none did.
@@ -113,36 +121,54 @@ func pooledViolations(c frame.Column, rows []int) []frame.Note {
 	return []frame.Note{evidence.Doubt(evidence.Violated, "", violating/runs)}
 }
 
-// countSeeds returns the number of distinct seeds that some notes record, and the seed after the last.
-func countSeeds(notes []frame.Note) (n, next uint64) {
+// countSeeds returns the number of seeds that some notes record, without and with repetitions.
+func countSeeds(notes []frame.Note) (distinct, all uint64) {
 	ranges := sliceutil.Map(evidence.OfKind(notes, evidence.Seeds), func(n frame.Note) [2]uint64 {
 		first, _ := strconv.ParseUint(n.Text, 10, 64)
 		return [2]uint64{first, first + uint64(n.Value)}
 	})
 	slices.SortFunc(ranges, func(a, b [2]uint64) int { return cmp.Compare(a[0], b[0]) })
+	var next uint64
 	for _, r := range ranges {
-		n += max(r[1], next) - max(r[0], next)
+		distinct += max(r[1], next) - max(r[0], next)
+		all += r[1] - r[0]
 		next = max(r[1], next)
 	}
-	return n, next
+	return distinct, all
 }
 
-// sharedSeedsWarning returns a warning if some trial is in two of the rows, and otherwise nil.
-func sharedSeedsWarning(c frame.Column, rows []int) []frame.Note {
-	var all []frame.Note
-	var sum uint64
-	for _, row := range rows {
-		own, _ := countSeeds(c.Notes(row))
-		sum += own
-		all = append(all, c.Notes(row)...)
+// repeatsTrials reports whether some trial is in two of the rows of one experiment.
+func (t Table) repeatsTrials(c frame.Column, rows []int) bool {
+	if t.has("seed") && (t.has("fault_s") || t.column("seed").Role().Kind != frame.RoleRun) {
+		part := Table{f: nb.Must(t.f.Take(rows...))}
+		return part.combinations(sliceutil.Where([]string{"seed", "fault_s"}, t.has)...) < len(rows)
 	}
-	distinct, next := countSeeds(all)
-	if distinct == sum {
-		return nil
+	notes := slices.Concat(sliceutil.Map(rows, c.Notes)...)
+	if t.has("seed") { // each takeover has the note of its whole sweep
+		notes = sliceutil.Distinct(notes)
 	}
-	text := "warning: the pooled sweeps share seeds, which then count twice; new seeds begin at seed=" +
-		strconv.FormatUint(next, 10)
-	return []frame.Note{evidence.CaptionDoubt(evidence.Warning, text, 0)}
+	distinct, all := countSeeds(notes)
+	return distinct < all
+}
+
+// notingRepeatedTrials adds a warning to the rows of each experiment that has some trial twice within a group.
+func (t Table) notingRepeatedTrials(by []string) Table {
+	swept := sliceutil.Where(t.sweptParameters(), func(name string) bool { return name != "seed" })
+	if swept == nil || t.combinations(t.sweptParameters()...) == t.f.Rows() {
+		return t
+	}
+	warning := evidence.CaptionDoubt(evidence.Warning, "warning: the sweeps share seeds, so some trials count twice", 0)
+	c, keys := t.column(swept[0]), sliceutil.Distinct(slices.Concat(by, swept))
+	notes := make([][]frame.Note, t.f.Rows())
+	for _, rows := range t.rowsByKey(keys) {
+		if len(rows) > 1 && t.repeatsTrials(c, rows) && t.areParts(rows, c, keys) {
+			for _, row := range rows {
+				notes[row] = []frame.Note{warning}
+			}
+		}
+	}
+	t.f = t.f.WithNotes(func(row int) []frame.Note { return notes[row] })
+	return t
 }
 
 // withDistinctTrials makes each row of a summary over several sweeps rest on all their seeds.
@@ -190,16 +216,24 @@ func (t Table) withWeightedEstimate(pooled Table, c frame.Column, experiments []
 	if low, high, ok := t.limitsOf(c); ok {
 		sources = append(sources, low, high)
 	}
-	values := rowinfo.Numbers(c)
-	for _, source := range sources {
-		cells := rowinfo.Numbers(source)
-		results := sliceutil.Map(experiments, func(rows []int) float64 {
-			if isTotal(c) {
-				return sumAt(cells, rows)
-			}
-			return weightedMean(cells, values, sizes, rows, sharedSeedsWarning(c, rows) == nil)
-		})
-		pooled.f = evidence.WithValues(pooled.f, pooled.column(source.Name), results)
+	cells := sliceutil.Map(sources, rowinfo.Numbers)
+	// The limits of rare sampling include what a recording cannot show, and more trials do not narrow that.
+	narrows := t.notes(evidence.Tails) == nil || t.notes(evidence.Unrecorded) == nil
+	hasLimits := func(row int) bool { return len(cells) > 1 && !math.IsNaN(cells[1][row]+cells[2][row]) }
+	results := sliceutil.Map(experiments, func(rows []int) []float64 {
+		if isTotal(c) {
+			return sliceutil.Map(cells, func(values []float64) float64 { return sumAt(values, rows) })
+		}
+		rows = sliceutil.Where(rows, func(row int) bool { return sizes[row] > 0 })
+		means := sliceutil.Map(cells, func(values []float64) float64 { return weightedMean(values, sizes, rows) })
+		if narrows && slices.ContainsFunc(rows, hasLimits) && !math.IsNaN(means[0]) && !t.repeatsTrials(c, rows) {
+			means[1], means[2] = pooledLimits(means[0], cells, sizes, rows)
+		}
+		return means
+	})
+	for k, source := range sources {
+		values := sliceutil.Map(results, func(result []float64) float64 { return result[k] })
+		pooled.f = evidence.WithValues(pooled.f, pooled.column(source.Name), values)
 	}
 	pooled.f = pooled.f.WithNotes(func(i int) []frame.Note {
 		return []frame.Note{{Kind: evidence.SampleSize, Value: sumAt(sizes, experiments[i])}}
@@ -214,24 +248,33 @@ func sumAt(values []float64, rows []int) (sum float64) {
 	return sum
 }
 
-// weightedMean pools some rows of cells, which holds either the estimates or one of their limits. If the rows are
-// independent, the distances from the estimates to the limit add in quadrature (the MOVER method).
-func weightedMean(cells, estimates, sizes []float64, rows []int, independent bool) float64 {
-	rows = sliceutil.Where(rows, func(row int) bool { return sizes[row] > 0 })
-	if rows == nil {
-		return math.NaN()
-	}
-	var mean, estimate, squares float64
-	total := sumAt(sizes, rows)
+func weightedMean(values, sizes []float64, rows []int) float64 {
+	var sum float64
 	for _, row := range rows {
-		weight := sizes[row] / total
-		distance := weight * (cells[row] - estimates[row])
-		mean += float64(weight * cells[row])
-		estimate += float64(weight * estimates[row])
-		squares += float64(distance * distance)
+		sum += float64(sizes[row] * values[row])
 	}
-	if !independent || len(rows) == 1 || math.IsNaN(estimate) {
-		return mean
+	return sum / sumAt(sizes, rows)
+}
+
+// pooledLimits returns the limits of the mean of independent rows, whose estimates and limits are in cells. It reads
+// each interval as a score interval, estimate + shift ± √(spread + shift²). The spreads add up like variances. The
+// shift allows for one more event, which the whole sample needs only once. Without events, the result is 3/n.
+func pooledLimits(mean float64, cells [][]float64, sizes []float64, rows []int) (low, high float64) {
+	var spread float64
+	var shifts, limits []float64
+	for _, row := range rows {
+		weight, x, from, to := sizes[row]/sumAt(sizes, rows), cells[0][row], cells[1][row], cells[2][row]
+		below, above := float64(weight*(x-from)), float64(weight*(to-x))
+		if math.IsNaN(from + to) { // as in one sweep, a single run adds its distance from the mean to the variance
+			below = interval.Normal(0.95) * weight * (x - mean)
+			above, from, to = below, x, x
+		}
+		spread += max(below*above, 0) // rounding may put a limit beyond its estimate
+		shifts = append(shifts, (above-below)/2)
+		limits = append(limits, from, to)
 	}
-	return estimate + math.Copysign(math.Sqrt(squares), mean-estimate)
+	down, up := slices.Min(shifts), slices.Max(shifts)
+	low = mean + down - math.Sqrt(spread+float64(down*down))
+	high = mean + up + math.Sqrt(spread+float64(up*up))
+	return max(low, slices.Min(limits)), min(high, slices.Max(limits)) // a rate stays above 0, and a share below 100
 }

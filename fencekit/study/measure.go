@@ -1,7 +1,6 @@
 package study
 
 import (
-	"cmp"
 	"slices"
 
 	"fence/fencekit"
@@ -47,37 +46,22 @@ func (t Table) limitsOf(c frame.Column) (low, high frame.Column, ok bool) {
 	return low, high, !named(low) && !named(high)
 }
 
-// isUnequalSum reports whether a column is a sum over the trials, and the rows differ in their number of trials. Its
-// cells cannot be compared with each other.
+// isUnequalSum reports whether a column is a sum over the trials, and the rows differ in their number of trials.
 func (t Table) isUnequalSum(c frame.Column) bool {
-	return isSum(c) && (c.Role().Unequal || t.has("trials") && t.combinations("trials") > 1)
-}
-
-// isMisleadingSum is like isUnequalSum, but requires that the number of trials depends on the result, as in a sweep
-// with a precision. A figure of such sums would mislead even about the direction of an effect.
-func (t Table) isMisleadingSum(c frame.Column) bool {
-	hasPrecision := t.has("precise") && t.column("precise").Kind() == frame.Bool
-	return t.isUnequalSum(c) && (hasPrecision || c.Role().Unequal)
-}
-
-// notingUnequalSums adds a remark to the caption for each of the columns that is a sum over unequal numbers of trials.
-func (t Table) notingUnequalSums(columns ...frame.Column) Table {
-	for _, c := range columns {
-		if t.isUnequalSum(c) {
-			t = t.noting("the rows differ in their number of trials, and " + c.Name + " is a sum over them; " +
-				"to compare the rows, use " + insteadOfSum(c.Name))
+	if !isSum(c) {
+		return false
+	}
+	sizes := map[uint64]bool{} // the notes outlive the column trials
+	for row := range c.Len() {
+		if _, n := countSeeds(c.Notes(row)); n > 0 {
+			sizes[n] = true
 		}
 	}
-	return t
+	return len(sizes) > 1 || c.Role().Unequal || t.has("trials") && t.combinations("trials") > 1
 }
 
-// insteadOfSum says what to use in place of a sum.
+// insteadOfSum says what to use in place of a sum: the corresponding column with an interval, if there is one.
 func insteadOfSum(sum string) string {
-	return cmp.Or(rateFor(sum), "a column with an interval, or a Metric of your own")
-}
-
-// rateFor returns the name of the column with an interval that corresponds to a sum, or "" if there is none.
-func rateFor(sum string) string {
 	if sum == "aborted" || sum == "sent" {
 		return "abort_pct"
 	}
@@ -87,5 +71,5 @@ func rateFor(sum string) string {
 			return name
 		}
 	}
-	return ""
+	return "a column with an interval, or a Metric of your own"
 }

@@ -2,6 +2,7 @@ package study
 
 import (
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -34,15 +35,58 @@ func TestSumsOverUnequalTrials(t *testing.T) {
 	}
 }
 
-func TestSumsOfConcatenatedSweepsAreDrawnWithARemark(t *testing.T) {
-	a, b := Sweep("margin=0s,1s", "postures=check", "trials=10"), Sweep("margin=2s,3s", "postures=check", "trials=20")
-	table := From(frame.Must(frame.Concat(a.f, b.f)), "margin")
-	for i, f := range []Figure{
-		table.Plot("margin", "work_destroyed"), table.Heatmap("margin", "posture", "work_destroyed"),
-		table.CDF("work_destroyed"), table.Select("work_destroyed").Bars("margin", "work_destroyed"),
+func TestUnequalSumsAreRefusedHoweverTheyWereCombined(t *testing.T) {
+	const sum = "work_destroyed"
+	sweep := func(words string) Table { return sweepWith("postures=check " + words) }
+	first := sweep("margin=0s,1s trials=10")
+	wider, more := sweep("margin=1500ms,2s trials=20"), sweep("margin=1s trials=10 seed=11")
+	pooled := Concat("", first, more).GroupBy("margin").Mean(sum)
+	total := frame.Sum(sum).As(sum)
+	trials := Concat("", sweep("margin=0s,1s trials=5 rows=trials"), sweep("margin=2s trials=9 rows=trials"))
+	t.Chdir(t.TempDir())
+	pooled.Save("pooled.csv")
+	for name, table := range map[string]Table{
+		"Concat":          Concat("", first, wider),
+		"frame.Concat":    From(frame.Must(frame.Concat(first.f, wider.f)), "margin"),
+		"without trials":  From(frame.Must(Concat("", first, wider).f.Drop("trials"))),
+		"selected before": Concat("", first.Select(sum), wider.Select(sum)),
+		"a mean":          Concat("", first, wider).GroupBy("margin").Mean(sum),
+		"pooled":          pooled,
+		"a file":          Read("pooled.csv"),
+		"a sum":           Concat("", first, more).GroupBy("margin").Summarise(total),
+		"single trials":   trials.GroupBy("margin").Summarise(total),
 	} {
-		if caption := f.Figure().Caption; !strings.Contains(caption, "use work_destroyed_per_trial") {
-			t.Errorf("figure %d: %s", i, caption)
+		twice := table.Derive("twice", func(r Record) float64 { return 2 * r.Float(sum) })
+		for _, draw := range []func(){func() { table.Plot("margin", sum) }, func() { twice.Bars("margin", "twice") }} {
+			wantAll(t, name, mistake(draw), "differ in their number of trials")
 		}
 	}
+	if got := floats(pooled, "trials"); !slices.Equal(got, []float64{10, 20}) {
+		t.Errorf("the pooled totals are over %v trials, want 10 and 20", got)
+	}
+
+	evenly := Concat("", first, sweep("margin=0s,1s trials=30 seed=11")).GroupBy("margin")
+	counted := trials.GroupBy("margin").Summarise(total, frame.Count())
+	for name, draw := range map[string]func(){
+		"an even mean": func() { evenly.Mean(sum).Plot("margin", sum) },
+		"an even sum":  func() { evenly.Summarise(total).Plot("margin", sum) },
+		"equal rows":   func() { pooled.Where("margin", "1s").Bars("margin", sum) },
+		"a quotient": func() {
+			mean := func(r Record) float64 { return r.Float(sum) / r.Float("count") }
+			counted.Derive("mean", mean).Plot("margin", "mean")
+		},
+	} {
+		wantNone(t, name, mistake(draw), "study:")
+	}
+}
+
+func TestSumsOverUnequalRuns(t *testing.T) {
+	const sum = "unfinished_takeovers"
+	both := Concat("", leaderSweep("crash-every=exp(5s)", "runs=2"), leaderSweep("crash-every=exp(9s)", "runs=4"))
+	wantAll(t, "the plot", mistake(func() { both.Bars("crash-every", sum) }), "differ in their number of trials")
+	if !both.Select(sum).has("runs") {
+		t.Error("Select drops the number of runs")
+	}
+	perRun := func(r Record) float64 { return r.Float(sum) / r.Float("runs") }
+	both.Derive("per_run", perRun).Bars("crash-every", "per_run")
 }

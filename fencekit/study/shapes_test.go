@@ -123,7 +123,7 @@ func TestPoolingCountsDistinctSeeds(t *testing.T) {
 	pool := func(tables ...Table) Table { return Concat("", tables...).GroupBy("posture").Mean("abort_pct") }
 	from := func(seed int) Table { return Sweep("postures=check", "trials=100", fmt.Sprint("seed=", seed)) }
 	apart := pool(from(1), from(501))
-	wantAll(t, "a repeated part", oneLine(pool(apart, from(551))), "250 trials", "share seeds", "seed=651")
+	wantAll(t, "a repeated part", oneLine(pool(apart, from(551))), "250 trials", "share seeds")
 	wantNone(t, "a part in the gap", oneLine(pool(apart, from(101))), "share seeds")
 
 	runs := func(args ...string) Table {

@@ -68,7 +68,7 @@ func (a axis) position(method string, value any) float64 {
 
 func (t Table) axis(word string) axis {
 	c := t.column(word)
-	if t.isMisleadingSum(c) {
+	if t.isUnequalSum(c) {
 		fail("%s is a sum over the trials, and the rows differ in their number of trials; use %s", c.Name,
 			insteadOfSum(c.Name))
 	}
