@@ -157,13 +157,13 @@ func (t Table) notingRepeatedTrials(by []string) Table {
 	if swept == nil || t.combinations(t.sweptParameters()...) == t.f.Rows() {
 		return t
 	}
-	warning := evidence.CaptionDoubt(evidence.Warning, "warning: the sweeps share seeds, so some trials count twice", 0)
+	warning := evidence.Caveat{Fact: "the sweeps share seeds, so some trials count twice", Remedy: "use later seeds"}
 	c, keys := t.column(swept[0]), sliceutil.Distinct(slices.Concat(by, swept))
 	notes := make([][]frame.Note, t.f.Rows())
 	for _, rows := range t.rowsByKey(keys) {
 		if len(rows) > 1 && t.repeatsTrials(c, rows) && t.areParts(rows, c, keys) {
 			for _, row := range rows {
-				notes[row] = []frame.Note{warning}
+				notes[row] = evidence.CaveatNotes(warning)
 			}
 		}
 	}
