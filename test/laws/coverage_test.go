@@ -107,7 +107,7 @@ func TestCoverageOfPooledBatches(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			q := parse(c.words)
-			checkCoverage(t, q, c.columns, func(seed int) frame.Frame {
+			pooled := func(seed int) frame.Frame {
 				var parts []study.Table
 				for _, share := range c.batches {
 					batch := q.repeated(share).with("seed", strconv.Itoa(seed))
@@ -115,7 +115,22 @@ func TestCoverageOfPooledBatches(t *testing.T) {
 					seed += max(batch.number("runs"), batch.number("trials"))
 				}
 				return study.Concat("", parts...).GroupBy(c.by).Mean(c.columns...).Frame()
-			})
+			}
+			checkCoverage(t, q, c.columns, pooled)
+			checkWidths(t, c.columns, pooled(1), sweep(q).Frame())
 		})
+	}
+}
+
+// checkWidths checks that pooling does not buy its coverage with intervals far wider than those of one sweep.
+func checkWidths(t *testing.T, columns []string, pooled, whole frame.Frame) {
+	t.Helper()
+	for _, column := range columns {
+		for row := range whole.Rows() {
+			got, want := rareresult.LimitsOf(pooled, column, row), rareresult.LimitsOf(whole, column, row)
+			if !(got.High-got.Low <= 1.5*(want.High-want.Low)) {
+				t.Errorf("%s in row %d: the batches give %.4g, and one sweep %.4g", column, row+1, got, want)
+			}
+		}
 	}
 }
