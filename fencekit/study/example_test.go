@@ -8,7 +8,7 @@ import (
 )
 
 func Example() {
-	t := study.Sweep("lease=3s,5s", "margin=0s..2s/500ms", "trials=50").Where("posture", "check")
+	t := study.Sweep("lease=3s,5s", "margin=0s..2s/500ms", "work=uniform(390ms,2850ms)", "postures=check", "trials=50")
 	a := t.Plot("margin", "abort_pct").By("lease").YLabel("Aborted (%)").YRange(0, 100)
 	b := t.Plot("margin", "work_destroyed_per_trial").By("lease").LogY()
 	figure := study.Stack(a, b).XLabel("Safety margin δ").Size("3.5in", "3.2in") // Save would write it

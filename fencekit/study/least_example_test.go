@@ -8,7 +8,8 @@ import (
 )
 
 func ExampleTable_Least() {
-	t := study.Sweep("lease=3s,5s", "margin=0s..2s/500ms", "postures=unprotected,check", "trials=2000")
+	t := study.Sweep("lease=3s,5s", "margin=0s..2s/500ms", "work=uniform(390ms,2850ms)",
+		"postures=unprotected,check", "trials=2000")
 	least := t.Least("margin", "work_destroyed_per_trial<=0.05")
 	f := frame.Must(least.Frame().Select("lease_ms", "posture", "margin_ms", "verdict", "abort_pct"))
 	fmt.Print(f.WithCaption(""))
@@ -21,7 +22,7 @@ func ExampleTable_Least() {
 }
 
 func ExampleTable_Derive() {
-	t := study.Sweep("lease=2s,4s", "margin=500ms,1s", "postures=check", "trials=20")
+	t := study.Sweep("lease=2s,4s", "margin=500ms,1s", "work=1s", "postures=check", "trials=20")
 	t = t.Derive("margin_pct", func(r study.Record) float64 { return 100 * r.Float("margin") / r.Float("lease") })
 	fmt.Print(t.Select("margin_pct").Frame().WithCaption(""))
 	// Output:

@@ -7,7 +7,7 @@ import (
 )
 
 func ExampleFigure_Slider() {
-	t := study.Sweep("lease=3s,5s", "clients=2,4", "margin=0s..2s/1s", "trials=20")
+	t := study.Sweep("lease=3s,5s", "clients=2,4", "margin=0s..2s/1s", "work=2s", "trials=20")
 	f := t.Plot("margin", "abort_pct").By("posture").Slider("lease", "clients")
 	// nb.Show(f) and f.Save("explore.html") show all four states. A picture holds one.
 	_, err := f.Bytes("png")

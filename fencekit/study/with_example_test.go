@@ -81,7 +81,8 @@ func ExampleTable_Lanes() {
 	adaptive := study.Posture("adaptive", func(c study.Client) bool { // send this write?
 		return c.Left > c.Margin+c.LongestPause/4
 	})
-	t := study.With(adaptive).Sweep("lease=3s,5s", "margin=0s..2s/250ms", "postures=check,adaptive,adaptive+fencing")
+	t := study.With(adaptive).Sweep("lease=3s,5s", "margin=0s..2s/250ms", "work=uniform(390ms,2850ms)",
+		"postures=check,adaptive,adaptive+fencing")
 	curves := t.Plot("abort_pct", "work_destroyed_per_trial").By("posture")
 	lanes := t.Where("lease", "3s").Where("margin", "0s").Where("posture", "adaptive").Lanes(707)
 

@@ -42,8 +42,8 @@ default). A row whose count stays at 0 runs until that limit.
 
 ` + rareTableHelp + `
 With --sampling rare, the default heat map shows the yearly rate of the worst damage, such as work_destroyed_per_year.`,
-		Example: `  fence grid --vary lease=2s,3s,5s --vary margin=0s,500ms
-  fence grid --vary lease=2s,3s,5s,10s --vary margin=0s..2s/250ms --heat work_destroyed -f heat
+		Example: `  fence grid --vary lease=2s,3s,5s --vary margin=0s,500ms --work 1s
+  fence grid --vary lease=2s,3s,5s,10s --vary margin=0s..2s/250ms --work 1s --heat work_destroyed -f heat
   fence grid --vary 'pause=uniform(1s,5s),exp(2s)' --vary sources=pauses,pauses+delay -f json
   fence grid --vary margin=0s..1s/250ms --postures check --versus margin:0s --trials 2000
   fence grid --vary margin=0s,500ms --postures check --precision work_destroyed:10%`,
