@@ -1,0 +1,95 @@
+package study
+
+import (
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/locks"
+	"fence/internal/evidence"
+)
+
+// hasCaveat reports whether a table has a caveat of some kind about a column.
+func hasCaveat(t Table, kind, column string) bool {
+	return slices.ContainsFunc(t.caveats(column), func(c evidence.Caveat) bool { return c.Kind == kind })
+}
+
+func TestLeasesWithTheDefaultWorkHaveACaveat(t *testing.T) {
+	const y = "work_destroyed_per_trial"
+	sweep := func(words ...string) Table { return Sweep(append(words, "postures=check", "trials=20")...) }
+	both, short, long := sweep("lease=3s,10s"), sweep("lease=3s"), sweep("lease=10s")
+	path := filepath.Join(t.TempDir(), "both.csv")
+	both.Save(path)
+	for name, c := range map[string]struct {
+		table Table
+		want  bool
+	}{
+		"one sweep":  {both, true},
+		"joined":     {Concat("", short, long), true},
+		"read":       {Read(path), true},
+		"searched":   {both.Least("lease", y+" <= 1"), true},
+		"one lease":  {both.Where("lease", "10s"), false},
+		"equal work": {sweep("lease=3s,10s", "work=2s"), false},
+	} {
+		if got := hasCaveat(c.table, evidence.ScaledWork, y); got != c.want {
+			t.Errorf("%s: got %v, want %v", name, got, c.want)
+		}
+	}
+	curve := func(lease string) Figure { return sweep(lease, "margin=0s,1s").Plot("margin", y) }
+	for _, f := range []Figure{curve("lease=3s").Overlay("long", curve("lease=10s")), Row(curve("lease=3s"), curve("lease=10s"))} {
+		wantAll(t, "the caption", f.Figure().Caption, "work grows with the lease")
+	}
+}
+
+func TestACaveatStaysWithItsRowsAndColumns(t *testing.T) {
+	margins := Sweep("margin=1s,6s", "trials=20")
+	for name, c := range map[string]struct {
+		table        Table
+		kind, column string
+		want         bool
+	}{
+		"the wide margin":      {margins.Where("margin", "6s"), "margin", "abort_pct", true},
+		"the narrow margin":    {margins.Where("margin", "1s"), "margin", "abort_pct", false},
+		"without the check":    {margins.Where("posture", "fencing"), "margin", "abort_pct", false},
+		"a default rate":       {margins, evidence.Horizon, "work_destroyed_per_hour", true},
+		"a derived rate":       {margins.Select("work_destroyed_per_year"), evidence.Horizon, "work_destroyed_per_year", true},
+		"a count of the essay": {margins, evidence.Horizon, "work_destroyed", false},
+		"an exact zero":        {margins.Where("posture", "fencing"), evidence.Horizon, "work_destroyed_per_hour", false},
+	} {
+		if got := hasCaveat(c.table, c.kind, c.column); got != c.want {
+			t.Errorf("%s: got %v, want %v", name, got, c.want)
+		}
+	}
+	steps := Sweep("step-every=exp(18s),1h", "trials=20")
+	for value, want := range map[string]bool{"exp(18s)": false, "1h0m0s": true} {
+		if got := hasCaveat(steps.Where("step-every", value), evidence.Warning, "work_destroyed"); got != want {
+			t.Errorf("step-every=%s: got %v, want %v", value, got, want)
+		}
+	}
+}
+
+func TestOnlyOverlapsWithoutAPauseAreACaveat(t *testing.T) {
+	const partition = "fault=at 30s partition leader <-> svc"
+	for name, c := range map[string]struct {
+		words            []string
+		caveat, isRemark bool
+	}{
+		"no fault":                   {nil, false, false},
+		"long pauses":                {[]string{"pause-every=exp(1m)", "pause=25s"}, false, true},
+		"a scripted pause":           {[]string{"fault=at 30s pause leader 25s"}, false, true},
+		"a partition":                {[]string{partition}, true, false},
+		"a partition, and brief GCs": {[]string{partition, "pause-every=exp(5s)", "pause=1ms"}, true, false},
+	} {
+		table := SweepFamily(&locks.Family, append(c.words, "algorithm=consul", "lease=20s", "lock-delay=0s", "lead=5m",
+			"write-every=0s", "runs=3")...)
+		rules := evidence.Texts(table.f.Notes(), evidence.Rule)
+		isRemark := slices.ContainsFunc(table.notes(evidence.Assumption), func(n frame.Note) bool { return !n.InCaption })
+		if got := slices.Contains(rules, locks.Exclusion); got != c.caveat || isRemark != c.isRemark {
+			t.Errorf("%s: got a caveat %v and a remark %v, want %v and %v", name, got, isRemark, c.caveat, c.isRemark)
+		}
+		if got := hasCaveat(table, evidence.Violated, "leaderless_pct"); got != c.caveat {
+			t.Errorf("%s: the table has a caveat on violations: %v", name, got)
+		}
+	}
+}
