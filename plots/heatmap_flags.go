@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
+	"fence/internal/arith"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
@@ -91,7 +92,7 @@ func limitText(limit float64) string {
 	if math.Abs(limit) < 1e-3 {
 		digits = 1
 	}
-	return "< " + numfmt.Compact(numfmt.RoundUp(limit, digits))
+	return "< " + numfmt.Compact(arith.RoundUp(limit, digits))
 }
 
 // limitTexts returns the texts of the cells that have only one limit. A size of 0 means that there are none.

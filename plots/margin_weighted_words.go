@@ -8,6 +8,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/arith"
 	"fence/internal/experiment/tailcaveat"
 	"fence/internal/input/duration"
 	"fence/internal/sliceutil"
@@ -38,7 +39,7 @@ func (q *quantity) formatRate(v float64, digits int) string {
 	case q.perWrite && (v >= 1e-3 || q.inPercent()):
 		return (&quantity{percent: true}).format(100 * v)
 	case v >= 1e-3:
-		return numfmt.Prose(numfmt.Round(v, 2))
+		return numfmt.Prose(arith.Round(v, 2))
 	case q.percent:
 		return numfmt.Power(v, digits) + " %"
 	}
@@ -51,7 +52,7 @@ func (q *quantity) formatLimit(v float64) string {
 	if v >= 1e-3 || q.inPercent() {
 		digits = 2
 	}
-	return "< " + q.formatRate(numfmt.RoundUp(v, digits), digits)
+	return "< " + q.formatRate(arith.RoundUp(v, digits), digits)
 }
 
 // weightedWords returns the value of a row, the longest form first. An exact 0 comes with its reason.
@@ -145,7 +146,7 @@ func (d *marginData) yearNote() string {
 
 // writesPerHour rounds a rate to two significant digits.
 func writesPerHour(rate float64) string {
-	rate = numfmt.Round(rate, 2)
+	rate = arith.Round(rate, 2)
 	if rate == math.Trunc(rate) {
 		return frame.Grouped(int64(rate))
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"fence/fencekit/frame"
+	"fence/internal/arith"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/chart"
@@ -59,7 +60,7 @@ func (r *results) hasOnlyLowerLimit(row int) bool {
 
 // lowerLimitOf returns the lower limit of a row in the unit of an axis. It rounds down, so that it stays a limit.
 func (r *results) lowerLimitOf(a chart.Axis, row int) float64 {
-	return -numfmt.RoundUp(-a.InUnit(r.lows[row]), 2)
+	return -arith.RoundUp(-a.InUnit(r.lows[row]), 2)
 }
 
 // lowerLimitText formats the lower limit of a row for a bar or a cell.

@@ -1,9 +1,10 @@
-// Package arith provides small numeric functions: a saturating sum, a Boolean as an integer, and a percentile.
+// Package arith provides small numeric functions: a saturating sum, a Boolean as an integer, a percentile and rounding.
 package arith
 
 import (
 	"math"
 	"slices"
+	"strconv"
 	"time"
 )
 
@@ -30,4 +31,20 @@ func One[N int | int64 | uint64](b bool) N {
 		return 1
 	}
 	return 0
+}
+
+// Round rounds a number to a number of significant digits.
+func Round(x float64, digits int) float64 {
+	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'e', digits-1, 64), 64) // it was just formatted
+	return rounded
+}
+
+// RoundUp is like [Round], but never returns less than x, so that an upper limit stays one. A number that is round
+// except for a floating-point error counts as round.
+func RoundUp(x float64, digits int) float64 {
+	rounded := Round(x, digits)
+	if rounded < x-1e-9*math.Abs(x) {
+		return Round(rounded+math.Pow10(int(math.Floor(math.Log10(math.Abs(x))))+1-digits), digits)
+	}
+	return rounded
 }

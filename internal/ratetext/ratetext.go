@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/internal/arith"
 	"fence/internal/input/duration"
 	"fence/internal/textutil"
 )
@@ -49,25 +50,11 @@ func OftenAtMost(x float64) string {
 	return Often(RoundUp(x))
 }
 
-// RoundUp rounds a positive number up to two digits. It returns any other number unchanged.
-func RoundUp(x float64) float64 { return twoDigits(x*(1-roundingError), math.Ceil) }
+// RoundUp rounds a number up to two significant digits.
+func RoundUp(x float64) float64 { return arith.RoundUp(x, 2) }
 
 // RoundDown is like RoundUp, but rounds down.
-func RoundDown(x float64) float64 { return twoDigits(x*(1+roundingError), math.Floor) }
-
-// roundingError is the relative error up to which a number counts as round already.
-const roundingError = 1e-9
-
-func twoDigits(x float64, round func(float64) float64) float64 {
-	if !(x > 1e-300) || math.IsInf(x, 1) {
-		return x
-	}
-	power := int(math.Floor(math.Log10(x))) - 1
-	if power < 0 { // negative powers of ten are not exact
-		return round(x*math.Pow10(-power)) / math.Pow10(-power)
-	}
-	return round(x/math.Pow10(power)) * math.Pow10(power)
-}
+func RoundDown(x float64) float64 { return -RoundUp(-x) }
 
 // Number writes a rate with two digits.
 func Number(x float64) string {

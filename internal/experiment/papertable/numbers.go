@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/experiment/rowinfo"
+	"fence/internal/ratetext"
 )
 
 // missing is the cell of a number that is not known.
@@ -102,16 +103,12 @@ func (n notation) upperLimit(high float64) string {
 	if !isFinite(high) {
 		return rowinfo.NoneSeen
 	}
-	return "< " + n.significant(roundedUp(high), 2)
+	return "< " + n.significant(ratetext.RoundUp(high), 2)
 }
 
 // lowerLimit is like upperLimit, and rounds down.
-func (n notation) lowerLimit(low float64) string { return "> " + n.significant(-roundedUp(-low), 2) }
-
-// roundedUp rounds a finite number up to two significant digits.
-func roundedUp(x float64) float64 {
-	step := math.Pow10(max(exponent(x)-1, -300))
-	return math.Ceil(x/step-1e-9) * step
+func (n notation) lowerLimit(low float64) string {
+	return "> " + n.significant(ratetext.RoundDown(low), 2)
 }
 
 // hasSmall reports whether one of the numbers needs a power of ten because it is so small.

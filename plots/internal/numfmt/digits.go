@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"fence/internal/arith"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
@@ -26,7 +27,7 @@ type rounding struct {
 }
 
 func roundingOf(x float64, digits int) rounding {
-	return rounding{Round(x, shownDigits(x, digits)), digits}
+	return rounding{arith.Round(x, shownDigits(x, digits)), digits}
 }
 
 // Digits returns a function that gives the number of significant digits that [Significant] needs to tell a value from
@@ -65,7 +66,7 @@ func distinctPairs(estimates []Estimate) (pairs [][2]float64) {
 		}
 		overlap := a.High >= b.Low || a.High >= b.Value || a.Value >= b.Low
 		negligible := len(all) > many && b.Value-a.Value <= scale/100
-		if !overlap && !negligible && Round(a.Value, mostDigits) != Round(b.Value, mostDigits) {
+		if !overlap && !negligible && arith.Round(a.Value, mostDigits) != arith.Round(b.Value, mostDigits) {
 			pairs = append(pairs, [2]float64{a.Value, b.Value})
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"fence/internal/arith"
 	"fence/internal/experiment/rowinfo"
 	"fence/plots/internal/canvas"
 )
@@ -35,7 +36,7 @@ func Significant(x float64, digits int) string {
 
 // SignificantUp is like Significant, but never shows less than x, so that an upper limit stays one.
 func SignificantUp(x float64, digits int) string {
-	return Significant(RoundUp(x, shownDigits(x, digits)), digits)
+	return Significant(arith.RoundUp(x, shownDigits(x, digits)), digits)
 }
 
 // Tick formats a value of the data for a tick label: in full, unless that is long and has a fraction or an exponent.
@@ -140,21 +141,6 @@ func Fixed(x float64, decimals int) string {
 		return Minus + whole
 	}
 	return whole
-}
-
-// Round rounds a number to a number of significant digits.
-func Round(x float64, digits int) float64 {
-	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'e', digits-1, 64), 64) // it was just formatted
-	return rounded
-}
-
-// RoundUp is like Round, but never returns less than x, so that an upper limit stays one.
-func RoundUp(x float64, digits int) float64 {
-	rounded := Round(x, digits)
-	if rounded >= x-1e-9*math.Abs(x) {
-		return rounded
-	}
-	return Round(rounded+math.Pow10(int(math.Floor(math.Log10(math.Abs(x))))+1-digits), digits)
 }
 
 // Power formats a positive number as in 6 × 10^{−5}, with a number of significant digits.
