@@ -81,14 +81,14 @@ func GridWith(ctx context.Context, e Experiment, opt GridOptions, axes ...Axis) 
 		return sliceutil.Map(axes, func(x Axis) frame.Column { return x.column(d.combinations, of) })
 	}
 	if opt.EachTrial {
-		e.note = joinNotes(append(notes, "the table has one row per trial"))
+		e.note = textutil.Sentences("", append(notes, "the table has one row per trial")...)
 		return d.eachTrial(ctx, &e, leadColumns)
 	}
 	rows, of, stopped := run(ctx, d.groups())
 	if rows == nil {
 		return frame.Frame{}, stopped
 	}
-	e.note = joinNotes(append(notes, d.versus.note(), d.precision.note(), e.perTrialNote(rows)))
+	e.note = textutil.Sentences("", append(notes, d.versus.note(), d.precision.note(), e.perTrialNote(rows))...)
 	e.capped = e.capped || d.precision != nil
 	f, err := d.table(rows, leadColumns(of))
 	if err != nil {
@@ -201,10 +201,6 @@ func (e *Experiment) gridNotes(axes []Axis, combinations []Experiment) ([]string
 		}
 	}
 	return slices.Insert(notes, 1, e.worksOf(axes, combinations)), nil
-}
-
-func joinNotes(notes []string) string {
-	return textutil.Sentences("", notes...)
 }
 
 func varies(axes []Axis, name string) bool {

@@ -343,13 +343,5 @@ func (d *marginData) alt() string {
 	return canvas.PlainText(sentences(parts...))
 }
 
-// sentences joins the non-empty parts of a caption, and ends each with a full stop.
-func sentences(parts ...string) string {
-	var out []string
-	for _, part := range parts {
-		if part != "" {
-			out = append(out, strings.TrimSuffix(part, ".")+".")
-		}
-	}
-	return strings.Join(out, " ")
-}
+// sentences joins the parts of a caption.
+func sentences(parts ...string) string { return textutil.Paragraph(parts...) }

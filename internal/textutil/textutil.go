@@ -146,3 +146,20 @@ func Sentences(text string, more ...string) string {
 	}
 	return text
 }
+
+// Paragraph joins the sentences that are not empty, and adds a full stop to each that does not end in punctuation.
+// Unlike [Sentences], it ends the last one too, and changes no letter.
+func Paragraph(sentences ...string) string {
+	var all []string
+	for _, text := range sentences {
+		text = strings.TrimSpace(text)
+		if text == "" {
+			continue
+		}
+		if !strings.ContainsAny(text[len(text)-1:], ".?!:") {
+			text += "."
+		}
+		all = append(all, text)
+	}
+	return strings.Join(all, " ")
+}

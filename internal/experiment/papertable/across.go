@@ -19,13 +19,13 @@ func (t *Table) Across(name string) *Table {
 	labels := slices.Delete(sliceutil.UpTo(t.Labels), at, at+1)
 	values := sliceutil.Distinct(sliceutil.Map(t.Rows, func(row []string) string { return row[at] }))
 	labels, implied := t.withoutImplied(labels, at)
-	wide := &Table{Caption: sentences(t.Caption, implied), Labels: len(labels)}
+	wide := &Table{Caption: textutil.Paragraph(t.Caption, implied), Labels: len(labels)}
 	for _, column := range labels {
 		wide.addHead(t, column, t.Head[column])
 	}
 	isSingle := len(t.Head) == t.Labels+1
 	if isSingle { // the caption names the measure once, which keeps the columns narrow
-		wide.Caption = sentences(textutil.Capitalize(t.Head[t.Labels])+", by "+t.Head[at], wide.Caption)
+		wide.Caption = textutil.Paragraph(textutil.Capitalize(t.Head[t.Labels])+", by "+t.Head[at], wide.Caption)
 	}
 	for column := t.Labels; column < len(t.Head); column++ {
 		for _, value := range values {

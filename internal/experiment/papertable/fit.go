@@ -8,6 +8,7 @@ import (
 
 	"fence/internal/display"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // The space for a table. Widths are in points.
@@ -120,7 +121,7 @@ func (t *Table) WithoutConstants(movable func(column int) bool) *Table {
 		return t
 	}
 	varying := t.pick(kept)
-	varying.Caption = sentences(t.Caption, "In all rows: "+strings.Join(constants, "; "))
+	varying.Caption = textutil.Paragraph(t.Caption, "In all rows: "+strings.Join(constants, "; "))
 	return varying
 }
 

@@ -43,7 +43,7 @@ func FromFrame(f frame.Frame, o Options) *Table {
 			b.addCandidates(t, c)
 		}
 	}
-	t.Caption = sentences(f.Caption(), b.note(), b.candidates)
+	t.Caption = textutil.Paragraph(f.Caption(), b.note(), b.candidates)
 	return t
 }
 
@@ -370,17 +370,4 @@ func (b *builder) note() string {
 		return strings.TrimSuffix("After >: lower limits of "+explained, " of "+plainLimits)
 	}
 	return ""
-}
-
-// sentences joins the texts that are not empty, and ends each with a full stop.
-func sentences(texts ...string) string {
-	var all []string
-	for _, text := range texts {
-		text = strings.TrimSpace(text)
-		if text != "" && !strings.ContainsAny(text[len(text)-1:], ".?!") {
-			text += "."
-		}
-		all = append(all, text)
-	}
-	return strings.Join(sliceutil.Where(all, func(text string) bool { return text != "" }), " ")
 }

@@ -14,7 +14,7 @@ import (
 func saysPauses(v *views.View) string {
 	const none, small = 0, 1
 	last := v.Rows() - 1
-	return paragraph("An expiry check cannot help if the client pauses between the check and the write.",
+	return textutil.Paragraph("An expiry check cannot help if the client pauses between the check and the write.",
 		"Without a margin, "+appliedAndDestroyed(v, none),
 		fmt.Sprintf("A write normally arrives within %s of the check. So with a margin of %[1]s, it arrives "+
 			"before the lease ends, unless the client pauses.", marginOf(v, small)),
@@ -28,7 +28,7 @@ func saysSteps(v *views.View) string {
 		return writes(v, "margins_cancelled", v.Find("clock", "wall", "margin_ms", margin))
 	}
 	p := lease.Default()
-	return paragraph(
+	return textutil.Paragraph(
 		fmt.Sprintf("Clock steps alone caused %s, whatever the margin. In these trials, %s destroyed newer work.",
 			amount(v.Sum("unlocked_applied"), "unlocked write"), amount(v.Sum("work_destroyed"), "write")),
 		"But if its clock steps back, a client overestimates the time left on its lease.",
@@ -51,7 +51,7 @@ func saysDelay(v *views.View) string {
 	if sliceutil.Where(v.Having(), helps) != nil {
 		others = "A check or a fence stopped some of them."
 	}
-	return paragraph("A write that is sent in time can still arrive after its lease has ended.",
+	return textutil.Paragraph("A write that is sent in time can still arrive after its lease has ended.",
 		"With network delay alone and no protection, "+appliedAndDestroyed(v, u), others,
 		"With validation at the lock service, "+appliedAndDestroyed(v, validated),
 		fmt.Sprintf("A write counts as unlocked even if no other client has taken the lock yet. "+
@@ -72,7 +72,7 @@ func saysDrift(v *views.View) string {
 	}
 	steps := v.Having("drift_ppm", 0)
 	widest := steps[len(steps)-1]
-	return paragraph("A slow clock lets a write pass the check just after the lease has ended.",
+	return textutil.Paragraph("A slow clock lets a write pass the check just after the lease has ended.",
 		"Drift is given in parts per million: at 10,000 ppm, a clock is 1 % slow.",
 		"Without a margin, the check wrongly passed "+textutil.Join(slow, "and")+".",
 		"To prevent this, make the margin longer than the time that the clock loses during one lease.",
@@ -90,7 +90,7 @@ func saysMargin(v *views.View) string {
 			marginOf(v, row),
 			v.Plain("abort_pct", row), appliedAndDestroyed(v, row))
 	}
-	return paragraph(at(0), at(v.Rows()-1), costs(v), "Every margin was tested on the same trials.")
+	return textutil.Paragraph(at(0), at(v.Rows()-1), costs(v), "Every margin was tested on the same trials.")
 }
 
 // costs says how many more aborts the widest margin needs for each destructive write that it prevents.
@@ -109,7 +109,7 @@ func costs(v *views.View) string {
 func (r *Report) saysPublished(v *views.View) string {
 	sources, delay := r.views["sources"], r.views["delay"]
 	u := delay.Find("posture", "unprotected")
-	return paragraph("This report reruns the experiments of the essay “Fence”.",
+	return textutil.Paragraph("This report reruns the experiments of the essay “Fence”.",
 		"In one place, the essay says that every kind of fault causes damage.",
 		"In another, it says that clock steps cause none.",
 		fmt.Sprintf("Here, clock steps alone led to %s, and %s destroyed newer work.",

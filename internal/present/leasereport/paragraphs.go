@@ -3,7 +3,6 @@ package leasereport
 import (
 	"fmt"
 	"strconv"
-	"strings"
 	"time"
 
 	"fence/fencekit/frame"
@@ -15,11 +14,6 @@ import (
 
 // This file has the paragraphs above the report's tables; margins.go has those about margins. Counts are told in the
 // past tense, in which a verb suits any number.
-
-// paragraph joins sentences, and leaves out the empty ones.
-func paragraph(sentences ...string) string {
-	return strings.Join(sliceutil.Where(sentences, func(s string) bool { return s != "" }), " ")
-}
 
 // amount returns "no write", "1 write" or "1,036 writes".
 func amount(n float64, noun string) string {
@@ -55,7 +49,7 @@ func marginOf(v *views.View, row int) string {
 
 func saysCompare(v *views.View) string {
 	u, c, f := v.Find("posture", "unprotected"), v.Find("posture", "check"), v.Find("posture", "fencing")
-	return paragraph(
+	return textutil.Paragraph(
 		"A posture is a way to protect the store. All three postures faced the same faults.",
 		"An unlocked write is one that arrives after its lease has ended.",
 		"With no protection, "+appliedAndDestroyed(v, u),
@@ -79,7 +73,7 @@ func saysPostures(v *views.View) string {
 		return "The postures " + textutil.Join(names, "and")
 	}
 	strict, both := v.Find("posture", "strict"), v.Find("posture", "check+fencing")
-	return paragraph(
+	return textutil.Paragraph(
 		`The posture "strict" is fencing that accepts each token only once.`,
 		`With "validated", the store asks the lock service before it applies a write.`,
 		without("work_destroyed")+" protected all newer work.",
@@ -114,7 +108,7 @@ func saysSources(v *views.View) string {
 	if harmless != nil {
 		others = "There was no unlocked write in the trials " + textutil.Join(harmless, "or") + "."
 	}
-	return paragraph("We tested each kind of fault separately, starting with no protection.",
+	return textutil.Paragraph("We tested each kind of fault separately, starting with no protection.",
 		"With pauses alone, "+appliedAndDestroyed(v, row("pauses")),
 		"With network delay alone, "+appliedAndDestroyed(v, row("delay")), others,
 		fmt.Sprintf("With pauses alone, an expiry check aborted %s %% of the writes and let %s through.",
@@ -130,7 +124,7 @@ func saysLeases(v *views.View) string {
 		damage = fmt.Sprintf("With the lease of 10 s, %s destroyed newer work without a margin, and %s did with a "+
 			"margin of 2 s.", amount(none, "write"), views.Some(wide))
 	}
-	return paragraph("The larger a margin is relative to the lease, the more writes it aborts.",
+	return textutil.Paragraph("The larger a margin is relative to the lease, the more writes it aborts.",
 		fmt.Sprintf("With a 2 s lease, a 1 s margin aborted %s %% of the writes. With a 10 s lease, it aborted %s %%.",
 			v.Plain("abort_pct", row(2000, 1000)), v.Plain("abort_pct", row(10_000, 1000))), damage)
 }
@@ -144,7 +138,7 @@ func saysFailover(v *views.View) string {
 		return fmt.Sprintf("let %s overwrite newer work. It also refused %s whose lease still had time left.",
 			writes(v, "newer_overwritten", row), writes(v, "refused_live", row))
 	}
-	return paragraph("In a lossy failover, the lock service forgets its latest tokens, and grants them again.",
+	return textutil.Paragraph("In a lossy failover, the lock service forgets its latest tokens, and grants them again.",
 		"Fencing then "+effects("lossy", "fencing"), "Strict fencing "+effects("lossy", "strict"),
 		"When the service replicated its tokens by consensus, fencing "+effects("consensus", "fencing"),
 		`After a lossy failover, the column "work destroyed" misses some of the damage.`,
@@ -154,7 +148,7 @@ func saysFailover(v *views.View) string {
 
 func saysStrict(v *views.View) string {
 	f, s := v.Find("failover", "none", "posture", "fencing"), v.Find("failover", "none", "posture", "strict")
-	return paragraph("Strict fencing accepts each token only once, so it refuses a client's second write.",
+	return textutil.Paragraph("Strict fencing accepts each token only once, so it refuses a client's second write.",
 		fmt.Sprintf("With two writes per lease and no failover, it refused %s of %s writes.", v.Count("refused", s),
 			v.Plain("sent", s)),
 		refusedLive(v, s), "Plain fencing refused "+writes(v, "refused", f)+".")
@@ -165,7 +159,7 @@ func saysControl(v *views.View) string {
 	if differ := v.Sum("seeds_differing") + v.Sum("schedules_differing"); differ > 0 {
 		verdict = "The postures did not face the same races: there were " + amount(differ, "difference") + "."
 	}
-	return paragraph(
+	return textutil.Paragraph(
 		fmt.Sprintf("To check that the comparison is fair, we reran %s trials with each posture.",
 			v.Plain("trials", 0)), verdict,
 		fmt.Sprintf("The trials had %s in which two clients believed that they held the lock.",
@@ -176,7 +170,7 @@ func saysScopes(v *views.View) string {
 	lost := func(fence, posture string) string {
 		return amount(v.Number("lost_updates", v.Find("fence", fence, "posture", posture)), "update")
 	}
-	return paragraph("Here each client reads the value when it gets the lock, and later writes it back.",
+	return textutil.Paragraph("Here each client reads the value when it gets the lock, and later writes it back.",
 		fmt.Sprintf("The store lost %s with no protection, and %s with an expiry check.",
 			lost("writes", "unprotected"), lost("writes", "check")),
 		"When only writes were fenced, the store lost "+lost("writes", "fencing")+".",
