@@ -46,7 +46,7 @@ func (o Band) Figure(f frame.Frame) (*Figure, error) {
 		by = t.texts(o.By)
 	}
 	o.XLabel, o.YLabel, o.BandName = t.label(o.XLabel, o.X), t.label(o.YLabel, o.Y), cmp.Or(o.BandName, "bound")
-	d := bandData{o: o, names: distinct(by)}
+	d := bandData{o: o, names: sliceutil.Distinct(by)}
 	if most := len(Paper().Series); len(d.names) > most {
 		t.fail("column %q has %d series: at most %d can be drawn in distinct styles", o.By, len(d.names), most)
 	}

@@ -123,7 +123,7 @@ func (b barTable) body(p *canvas.Renderer, width vg.Length) (rows []chart.Row) {
 func (b barTable) layout(p *canvas.Renderer, width vg.Length) *barLayout {
 	n, em := max(1, len(b.columns)), p.LabelSize
 	l := &barLayout{barTable: b, p: p, width: width, largest: make([]float64, n), numbers: make([]vg.Length, n)}
-	l.inks = textInks(p, distinct(sliceutil.Map(b.cells(), func(c barCell) string { return c.series })))
+	l.inks = textInks(p, sliceutil.Distinct(sliceutil.Map(b.cells(), func(c barCell) string { return c.series })))
 	plain := p.TextStyle(em, p.Ink)
 	for _, row := range b.rowsOfAll() {
 		l.names = max(l.names, l.nameStyle(row).Width(row.name)+0.8*em)

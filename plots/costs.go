@@ -61,7 +61,7 @@ func (o Costs) Figure(f frame.Frame) (*Figure, error) {
 		return nil, t.err()
 	}
 	varied := sliceutil.Where(names[n:slices.Index(names, measures[0])], func(name string) bool { // n and the knobs
-		return len(distinct(t.texts(name))) > 1
+		return len(sliceutil.Distinct(t.texts(name))) > 1
 	})
 	o.X = cmp.Or(o.X, append(sliceutil.Where(varied, t.isNumber), "")[0])
 	d := o.read(t, sliceutil.Where(varied, func(name string) bool { return name != o.X }))
@@ -134,7 +134,7 @@ func costNotes(t *table, measure string, measures []string) (notes []string) {
 	has := func(rows []int, values []float64) bool {
 		return slices.ContainsFunc(rows, func(i int) bool { return !math.IsNaN(values[i]) })
 	}
-	for _, name := range distinct(algorithms) {
+	for _, name := range sliceutil.Distinct(algorithms) {
 		rows := sliceutil.Where(all, func(i int) bool { return algorithms[i] == name })
 		sum := func(values []float64) (total float64) {
 			for _, i := range rows {

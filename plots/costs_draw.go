@@ -180,7 +180,7 @@ func (d costsData) addLabels(pl *chart.Plot, styles []Style) {
 
 // styles gives a name the colour that it has in other panels. When colours run out, they come again with other shapes.
 func (d costsData) styles(p *canvas.Renderer, known []string) []Style {
-	all := distinct(slices.Concat(known, d.names()))
+	all := sliceutil.Distinct(slices.Concat(known, d.names()))
 	return sliceutil.Map(d.names(), func(name string) Style {
 		i, n := slices.Index(all, name), len(p.Series)
 		return Style{Color: p.Series[i%n].Color, Shape: p.Series[(i+3*(i/n))%n].Shape}

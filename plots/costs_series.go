@@ -63,7 +63,7 @@ func (o Costs) read(t *table, others []string) costsData {
 	}
 	measure, _ := t.column(o.Measure)
 	written, noTexts := t.f.Column(o.Measure + writtenOf)
-	for _, name := range distinct(names) {
+	for _, name := range sliceutil.Distinct(names) {
 		s := costSeries{names: []string{name}}
 		for i := range names {
 			if names[i] != name {
@@ -83,7 +83,7 @@ func (o Costs) read(t *table, others []string) costsData {
 				d.limits = cmp.Or(t.intervalName(o.Measure), "interval")
 			}
 		}
-		if s.written = distinct(s.written); len(s.written) != 1 || s.written[0] == "" {
+		if s.written = sliceutil.Distinct(s.written); len(s.written) != 1 || s.written[0] == "" {
 			s.written = nil // a text must hold for the whole line
 		}
 		d.add(s)
@@ -126,7 +126,7 @@ func (d *costsData) add(s costSeries) {
 		d.series = append(d.series, s)
 	default:
 		first := &d.series[at]
-		first.names, first.written = append(first.names, s.names...), distinct(append(first.written, s.written...))
+		first.names, first.written = append(first.names, s.names...), sliceutil.Distinct(append(first.written, s.written...))
 		for i, q := range s.points {
 			p := &first.points[i]
 			p.low, p.high, p.hangs = min(p.low, q.low), max(p.high, q.high), p.hangs || q.hangs

@@ -11,7 +11,6 @@ import (
 	"fence/internal/colname"
 	"fence/internal/evidence"
 	"fence/internal/experiment/rowinfo"
-	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/internal/usererr"
 	"fence/plots/internal/canvas"
@@ -199,11 +198,6 @@ func Label(f frame.Frame, column string) string {
 		return canvas.Literal(column)
 	}
 	return canvas.Literal(rowinfo.LabelOf(c).Over(f).String())
-}
-
-// distinct returns the different values in order of first appearance.
-func distinct(values []string) []string {
-	return sliceutil.Distinct(values)
 }
 
 // counted writes a number of things whose plural ends in s.

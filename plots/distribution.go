@@ -50,7 +50,7 @@ func (t *table) groupsOf(column string, read func(string) []float64, options gro
 		group := valueGroup{series: s, sorted: chart.Finite(valuesAt(values, s.rows))}
 		slices.Sort(group.sorted)
 		if missing := sliceutil.Where(s.rows, func(row int) bool { return math.IsNaN(values[row]) }); missing != nil {
-			why := distinct(sliceutil.Map(missing, func(row int) string { return causes[row] }))
+			why := sliceutil.Distinct(sliceutil.Map(missing, func(row int) string { return causes[row] }))
 			group.omission = rowinfo.Omission{
 				Omitted: int64(len(missing)), Total: int64(len(s.rows)), Noun: noun, Why: strings.Join(why, " or "),
 			}
@@ -76,7 +76,7 @@ func (t *table) telling(by string, pooled bool) string {
 	switch {
 	case by != "" && pooled:
 		t.fail("by = %q and pooled: only one of the two may be given", by)
-	case by == "" && !pooled && t.has(postureColumn) && len(distinct(t.texts(postureColumn))) > 1:
+	case by == "" && !pooled && t.has(postureColumn) && len(sliceutil.Distinct(t.texts(postureColumn))) > 1:
 		return postureColumn
 	}
 	return by
@@ -157,7 +157,7 @@ func medians(groups []valueGroup, axis chart.Axis) string {
 
 // byGroup lists a number for each group, in a form that stays readable if the names contain numbers or commas too.
 func byGroup(groups []valueGroup, number func(valueGroup) string) string {
-	if len(distinct(sliceutil.Map(groups, number))) == 1 {
+	if len(sliceutil.Distinct(sliceutil.Map(groups, number))) == 1 {
 		return number(groups[0]) + " in each group"
 	}
 	item := func(g valueGroup) string { return number(g) + " for “" + g.name + "”" }

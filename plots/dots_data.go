@@ -108,7 +108,7 @@ func (t *table) counters(names []string) (counters []dotCounter, unit string) {
 // seriesBy reads the column that distinguishes the dots of a group.
 func (t *table) seriesBy(column string) (of, names []string) {
 	of = t.valueNames(column)
-	names = distinct(of)
+	names = sliceutil.Distinct(of)
 	if len(names) > mostSeries() {
 		t.fail("column %q has %d values: at most %d can be drawn in distinct styles", column, len(names), mostSeries())
 	}

@@ -49,7 +49,7 @@ func (o Drift) Figure(f frame.Frame) (*Figure, error) {
 		clocks, fast = slices.DeleteFunc(clocks, isHarmless), "Fast clocks let none pass"
 	}
 	for _, ppm := range clocks {
-		for _, source := range distinct(sources) { // a rate of 0 is also that of the steps
+		for _, source := range sliceutil.Distinct(sources) { // a rate of 0 is also that of the steps
 			rows := sliceutil.Where(sliceutil.UpTo(len(rates)), func(row int) bool {
 				return rates[row] == ppm && sources[row] == source
 			})

@@ -59,7 +59,7 @@ func (h *heatmap) findBlanks() {
 	if len(h.ys) < h.cellCount() || slices.Contains(reasons, rowinfo.NoValue) {
 		h.blanks = []string{rowinfo.NoValue}
 	}
-	h.blanks = distinct(append(h.blanks, reasons...))
+	h.blanks = sliceutil.Distinct(append(h.blanks, reasons...))
 }
 
 // blankCell draws a cell without a value, in the hatch pattern of the i-th reason.
@@ -138,7 +138,7 @@ func (h *heatmap) emptyPanelText(pl *chart.Plot, c draw.Canvas) (texts []chart.T
 	}
 	reason := "no rows"
 	if rows != nil {
-		reason = strings.Join(distinct(sliceutil.Map(rows, h.blank)), " or ")
+		reason = strings.Join(sliceutil.Distinct(sliceutil.Map(rows, h.blank)), " or ")
 	}
 	lines, pitch := p.Wrap(p.NoteSize, reason, c.Size().X), 1.2*p.NoteSize
 	for i, line := range lines {

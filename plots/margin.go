@@ -179,7 +179,7 @@ func (d *marginData) groupRows() {
 	if d.t.errs != nil {
 		return
 	}
-	for _, name := range distinct(names) {
+	for _, name := range sliceutil.Distinct(names) {
 		rows := sliceutil.Where(sliceutil.UpTo(len(names)), func(row int) bool { return names[row] == name })
 		slices.SortStableFunc(rows, func(a, b int) int { return cmp.Compare(d.xs[a], d.xs[b]) })
 		for i, row := range rows[1:] {

@@ -105,7 +105,7 @@ func (d *marginData) limitBases() (bases []string) {
 			}
 		}
 	}
-	return distinct(bases)
+	return sliceutil.Distinct(bases)
 }
 
 // weightedBandNote says what the bands and the triangles are, if there are any.

@@ -53,7 +53,7 @@ func (o Pareto) Figure(f frame.Frame) (*Figure, error) {
 	if o.By != "" {
 		d.by = t.valueNames(o.By)
 	}
-	d.postures = distinct(d.by)
+	d.postures = sliceutil.Distinct(d.by)
 	if n := len(Paper().Series) - 1; len(d.postures) > n {
 		t.fail("column %q: has %d postures, %s; at most %d can be drawn in distinct styles", o.By, len(d.postures),
 			strings.Join(d.postures, ", "), n)

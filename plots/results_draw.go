@@ -47,7 +47,7 @@ func (r *results) makeKey(log bool) (k flagKey) {
 		}
 	}
 	slices.Sort(k.reasons)
-	k.reasons, k.omissions = distinct(k.reasons), omissionKey(r.omissionsIn(r.partial(log, r.all())))
+	k.reasons, k.omissions = sliceutil.Distinct(k.reasons), omissionKey(r.omissionsIn(r.partial(log, r.all())))
 	return k
 }
 
@@ -103,7 +103,7 @@ func (r *results) addKey(pl *chart.Plot, log bool, col color.NRGBA) {
 		pl.Legend.AddSymbol(key.omissions, chart.RingThumb)
 	}
 	if r.unplaced != nil {
-		why := distinct(sliceutil.Map(r.unplaced, func(row int) string { return r.reasons[row] }))
+		why := sliceutil.Distinct(sliceutil.Map(r.unplaced, func(row int) string { return r.reasons[row] }))
 		pl.Legend.AddRemark(counted(len(r.unplaced), "row") + " not shown: " + strings.Join(why, ", "))
 	}
 	r.addBaselineKey(pl)
@@ -138,7 +138,7 @@ func omissionKey(omissions []rowinfo.Omission) string {
 		causes = append(causes, strings.Split(o.Why, " or ")...)
 	}
 	if slices.ContainsFunc(omissions, func(o rowinfo.Omission) bool { return o != worst }) {
-		worst.Why = strings.Join(distinct(causes), " or ")
+		worst.Why = strings.Join(sliceutil.Distinct(causes), " or ")
 		return "up to " + worst.String()
 	}
 	return worst.String()

@@ -183,7 +183,7 @@ func (o groupChart) figure() (*Figure, error) {
 	}
 	counters, unit := t.counters(names)
 	rows := t.places(groups, of, o.group, o.by)
-	if groups = distinct(groups); len(groups) > mostGroups {
+	if groups = sliceutil.Distinct(groups); len(groups) > mostGroups {
 		t.fail("column %q has %d values: must be %d at most", o.group, len(groups), mostGroups)
 	}
 	if err := t.err(); err != nil {

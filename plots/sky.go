@@ -106,7 +106,7 @@ func byStatus(p *canvas.Renderer, pl *plot.Plot, points []chart.XY, statuses []s
 	for i, status := range statuses {
 		groups[status] = append(groups[status], points[i])
 	}
-	for i, status := range distinct(append(usual, statuses...)) {
+	for i, status := range sliceutil.Distinct(append(usual, statuses...)) {
 		if style := p.Series[i%len(p.Series)]; groups[status] != nil {
 			pl.Add(chart.Markers(p, groups[status], style))
 			l.Add(status+noun, chart.MarkThumb(style))

@@ -73,7 +73,7 @@ func (g grouping) nameHiddenLines(pl *chart.Plot) {
 		return
 	}
 	shown := sliceutil.Map(g.in(pl), g.legendName)
-	for _, name := range distinct(sliceutil.Map(g.series, g.legendName)) {
+	for _, name := range sliceutil.Distinct(sliceutil.Map(g.series, g.legendName)) {
 		if !slices.Contains(shown, name) {
 			pl.NameLine(name, nil, Style{})
 		}

@@ -1,6 +1,9 @@
 package frame
 
-import "fence/internal/usererr"
+import (
+	"fence/internal/colname"
+	"fence/internal/usererr"
+)
 
 // A Role says, as data, what a column holds: a parameter, a kind of statistic, or a limit of one. Programs decide by
 // the Role, and people read the [Meta]. The zero Role says nothing, and such a column is taken as exact.
@@ -61,13 +64,7 @@ func (c Column) WithRole(r Role) Column {
 }
 
 // isStatistic reports whether the values are computed from a number of random trials.
-func (r Role) isStatistic() bool {
-	switch r.Kind {
-	case "", RoleParameter, RoleSeed, RoleRun, RoleSample, RoleWeighted, RoleWeight:
-		return false
-	}
-	return true
-}
+func (r Role) isStatistic() bool { return colname.IsStatistic(r.Kind) }
 
 // refuseWeighted returns an error if a column's values count only with their weights.
 func refuseWeighted(cols ...Column) error {

@@ -1,18 +1,13 @@
 package frame
 
-import "cmp"
-
-// limitNames returns the names that the limits of a column have, if the frame has them.
-func (c Column) limitNames() (low, high string) {
-	return cmp.Or(c.role.Low, c.Name+"_low"), cmp.Or(c.role.High, c.Name+"_high")
-}
+import "fence/internal/colname"
 
 // renamed returns the columns under new names. Roles that refer to any of them by name follow, so an estimate keeps its
 // limits, and a difference its baseline.
 func renamed(cols []Column, newName func(old string) string) []Column {
 	find := finder(cols, 3*len(cols))
 	return mapped(cols, func(c Column) Column {
-		low, high := c.limitNames()
+		low, high := colname.Limits(c.Name, c.role.Low, c.role.High)
 		c.Name = newName(c.Name)
 		if find(c.role.BaselineColumn) >= 0 {
 			c.role.BaselineColumn = newName(c.role.BaselineColumn)

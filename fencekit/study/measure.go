@@ -6,6 +6,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
+	"fence/internal/colname"
 	"fence/internal/evidence"
 )
 
@@ -24,14 +25,7 @@ func isShare(c frame.Column) bool { return c.Role().Kind == frame.RoleShare }
 func isEventRate(c frame.Column) bool { return c.Role().Kind == frame.RoleRate }
 
 // isStatistic reports whether a column is computed from many trials, so that other seeds would give other values.
-func isStatistic(c frame.Column) bool {
-	switch c.Role().Kind {
-	case "", frame.RoleParameter, frame.RoleSeed, frame.RoleRun, frame.RoleSample, frame.RoleWeighted,
-		frame.RoleWeight:
-		return false
-	}
-	return !named(c)
-}
+func isStatistic(c frame.Column) bool { return colname.IsStatistic(c.Role().Kind) && !named(c) }
 
 // isUncertain reports whether a column's values may differ from the true ones. A limit already allows for that.
 func isUncertain(c frame.Column) bool { return isStatistic(c) && !c.Role().Limit }

@@ -93,3 +93,13 @@ func Suffixed(label, suffix string) string {
 	}
 	return label
 }
+
+// Limits returns the names of the columns with the limits of an estimate, given the fields Low and High of its role.
+func Limits(name, low, high string) (string, string) {
+	return cmp.Or(low, name+"_low"), cmp.Or(high, name+"_high")
+}
+
+// IsStatistic reports whether a column with a frame.RoleKind is computed from a number of random trials.
+func IsStatistic[K ~string](kind K) bool {
+	return !slices.Contains([]K{"", "parameter", "seed", "run", "sample", "weighted", "weight"}, kind)
+}

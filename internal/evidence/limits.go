@@ -1,13 +1,13 @@
 package evidence
 
 import (
-	"cmp"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/internal/colname"
 	"fence/internal/input/duration"
 )
 
@@ -37,7 +37,7 @@ func number(c frame.Column, row int) float64 {
 
 // LimitNames returns the names of the columns that hold the limits of an estimate, if its frame has them.
 func LimitNames(c frame.Column) (low, high string) {
-	return cmp.Or(c.Role().Low, c.Name+"_low"), cmp.Or(c.Role().High, c.Name+"_high")
+	return colname.Limits(c.Name, c.Role().Low, c.Role().High)
 }
 
 // Widened returns the limits of a cell as its notes correct them, and the reasons.

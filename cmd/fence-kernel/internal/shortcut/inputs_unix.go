@@ -50,11 +50,10 @@ func (in *inputs) add(paths []string) error {
 			}
 		}
 	}
-	in.Files = distinct(in.Files)
+	slices.Sort(in.Files)
+	in.Files = slices.Compact(in.Files)
 	return nil
 }
-
-func distinct(paths []string) []string { return slices.Compact(slices.Sorted(slices.Values(paths))) }
 
 // vendorList exists if the workspace has copies of its modules.
 const vendorList = "vendor/modules.txt"
