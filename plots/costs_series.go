@@ -126,7 +126,8 @@ func (d *costsData) add(s costSeries) {
 		d.series = append(d.series, s)
 	default:
 		first := &d.series[at]
-		first.names, first.written = append(first.names, s.names...), sliceutil.Distinct(append(first.written, s.written...))
+		first.names = append(first.names, s.names...)
+		first.written = sliceutil.Distinct(append(first.written, s.written...))
 		for i, q := range s.points {
 			p := &first.points[i]
 			p.low, p.high, p.hangs = min(p.low, q.low), max(p.high, q.high), p.hangs || q.hangs

@@ -91,7 +91,7 @@ func TestARunSaysWhatItCannotBeBlamedFor(t *testing.T) {
 		{"raft", "at 0ms crash P1; at 0ms crash P2",
 			"with P1 and P2 down for good, raft is safe but may make no progress"},
 		{"ring-published", "at 2ms crash P1", "circulates forever"},
-		{"bully", "", "termination: Unknown"},
+		{"bully", "", "no circling messages: Unknown"},
 	} {
 		r := frame.Must(Family.Run(t.Context(), c[0], protocol.Setting{N: 4, Seed: 1}.With("fault", c[1]).With("until", "30s")))
 		verdicts := append(Family.Judge(r.Log, protocol.Ended(r.Log)), r.Verdict)

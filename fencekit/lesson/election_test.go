@@ -100,7 +100,7 @@ func TestBullyIsNotBlamedForTerms(t *testing.T) {
 func TestALessonExpectsARuleByItsNameOrItsLabel(t *testing.T) {
 	const file = "algorithm: election/ring-published\nprocesses: [1, 2, 3]\n" +
 		"steps: [P1 calls an election, P1 crashes, stop after P3 again]\nexpect:\n  violates: "
-	for _, rule := range []string{"no election circles", "termination"} {
+	for _, rule := range []string{"no election circles", "no circling messages", "termination"} {
 		if s, err := solve(file + rule); err != nil || s.Unexpected != nil {
 			t.Errorf("%s: got %v, %v; want the lesson to go as expected", rule, s, err)
 		}

@@ -35,7 +35,7 @@ func (s *stage) violations() (rules []string) {
 func (s *stage) rulesIn(list string) (rules []string, ok bool) {
 	rest := ", " + strings.ToLower(list) + ","
 	for _, r := range s.family.Rules {
-		for _, name := range []string{r.Name, label.Rule(r.Name)} {
+		for _, name := range label.RuleWords(r.Name) {
 			if before, after, found := strings.Cut(rest, ", "+strings.ToLower(name)+","); found {
 				rules = append(rules, r.Name)
 				rest = before + "," + after

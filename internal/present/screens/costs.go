@@ -96,13 +96,13 @@ func (t costTable) meaning() string {
 
 func (t costTable) isMeasured(row int) bool { return !math.IsNaN(t.Number(t.measure.Name, row)) }
 
-// unpromised returns the rules that a row's algorithm breaks or waives.
+// unpromised returns the rules that a row's algorithm breaks or waives, except one that does not apply to it.
 func (t costTable) unpromised(row int) []string {
 	a, err := t.family.Algorithm(t.Plain("algorithm", row))
 	if err != nil {
 		return nil
 	}
-	return slices.Concat(a.Breaks, a.Waives)
+	return slices.Concat(a.Breaks, sliceutil.Where(a.Waives, t.words.isGeneral))
 }
 
 // differInOnePromise reports whether the only rule that any algorithm lacks is the one that the words describe.

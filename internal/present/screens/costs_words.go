@@ -1,6 +1,9 @@
 package screens
 
-import "fence/fencekit/mutex"
+import (
+	"fence/fencekit/election"
+	"fence/fencekit/mutex"
+)
 
 // costWords holds the wording of a family's screen of costs.
 type costWords struct {
@@ -12,7 +15,10 @@ type costWords struct {
 	secondMeans                 string // %s is that number of processes
 	promise, promiseMeans       string // an adjective for the algorithms that promise every rule but may lack one
 	promiseRule                 string // that rule
+	narrowRule                  string // a rule that does not apply to the algorithms that waive it
 }
+
+func (w costWords) isGeneral(rule string) bool { return rule != w.narrowRule }
 
 // costWordsByFamily has an entry for every family, which a test checks.
 var costWordsByFamily = map[string]costWords{
@@ -25,7 +31,7 @@ var costWordsByFamily = map[string]costWords{
 		promiseMeans: "Fair means that requests are granted in causal (happens-before) order."},
 	"ordering":     {answer: "a version is applied %s ms after it was first sent"},
 	"multicast":    {answer: "one multicast costs %s messages"},
-	"election":     {answer: "an election costs %s messages"},
+	"election":     {answer: "an election costs %s messages", narrowRule: election.NoCircle},
 	"snapshot":     {answer: "a snapshot costs %s markers"},
 	"termination":  {answer: "detecting termination costs %s control messages"},
 	"clocksync":    {answer: "the median error of an estimate is %s ms"},
