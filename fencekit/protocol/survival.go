@@ -91,7 +91,18 @@ func (s *Survival) waives(rule string, seen Faults) bool {
 type runFaults struct {
 	faults Faults
 	down   []string // at the end
-	beyond []string // what nothing here is declared to survive
+	// The faults that the algorithm is not declared to survive either endanger its safety, or can only stall it.
+	endangering, stalling []string
+}
+
+// outwaits reports whether the algorithm stays safe if a node falls silent for good. No process can tell that from
+// a long delay, or from a partition that heals later, and a safety rule that is ever violated is so in finite time.
+func (a *Algorithm) outwaits() bool { return !a.Twin && (!a.Timed || a.Survives.Faults&Partition != 0) }
+
+// onlyStalls reports whether a kind of fault cannot make the algorithm unsafe. A lost message is one that is delayed
+// for ever, unless the algorithm relies on time, or on later messages not overtaking it.
+func (a *Algorithm) onlyStalls(kind Faults) bool {
+	return a.outwaits() && (kind == Crash || kind&(Loss|Partition) != 0 && !a.Timed && !a.FIFO)
 }
 
 func (a *Algorithm) faultsOf(l *trace.Log) (o runFaults) {
@@ -100,9 +111,9 @@ func (a *Algorithm) faultsOf(l *trace.Log) (o runFaults) {
 		switch e.Kind {
 		case trace.KindCrash:
 			o.down = append(o.down, e.Actor)
-			o.note(e.First("lost") == "all", "a crash that loses the disk")
-			o.note(a.Survives.spares(e.Actor), "a crash of "+e.Actor)
+			o.note(e.First("lost") == "all", "a crash that loses the disk", false)
 		case trace.KindRestart:
+			o.note(a.Survives.spares(e.Actor), "a crash of "+e.Actor, false)
 			o.faults, o.down = o.faults|Restart, slices.DeleteFunc(o.down, func(name string) bool { return name == e.Actor })
 		case trace.KindDrop:
 			if e.First("reason") == "loss" {
@@ -122,19 +133,27 @@ func (a *Algorithm) faultsOf(l *trace.Log) (o runFaults) {
 				cuts = 0
 			}
 		case trace.KindPause: // to an algorithm that knows no time, or bears silence, it is only slowness
-			o.note(a.Timed && a.Survives.Faults&Partition == 0, "a pause")
+			o.note(a.Timed && a.Survives.Faults&Partition == 0, "a pause", false)
 		}
 	}
-	o.note(cuts > 0, "a partition that never heals")
-	if len(o.down) > 0 {
+	for _, node := range o.down {
 		o.faults |= Crash
+		o.note(a.Survives.spares(node), "a crash of "+node, a.outwaits())
 	}
+	for _, kind := range (o.faults &^ a.Survives.Faults).kinds() {
+		o.note(true, kind.String(), a.onlyStalls(kind))
+	}
+	o.note(cuts > 0, "a partition that never heals", a.outwaits())
 	return o
 }
 
-func (o *runFaults) note(is bool, what string) {
-	if is && !slices.Contains(o.beyond, what) {
-		o.beyond = append(o.beyond, what)
+func (o *runFaults) note(occurred bool, fault string, onlyStalls bool) {
+	switch {
+	case !occurred || slices.Contains(o.endangering, fault):
+	case onlyStalls:
+		o.stalling = append(o.stalling, fault)
+	default:
+		o.endangering = append(o.endangering, fault)
 	}
 }
 
@@ -149,9 +168,12 @@ func (f *Family) Excuses(algorithm string, l *trace.Log, verdicts []audit.Verdic
 		all = append(all, fmt.Sprintf("the fault %q did nothing, since there was no leader at that time", fault))
 	}
 	o, s := a.faultsOf(l), &a.Survives
-	if outside := append(sliceutil.Map((o.faults&^s.Faults).kinds(), Faults.String), o.beyond...); len(outside) > 0 {
+	if o.endangering != nil {
 		all = append(all, fmt.Sprintf("this run has %s, so the guarantees of %s may not hold. It tolerates %v",
-			textutil.Join(outside, "and"), a.Name, s.Faults))
+			textutil.Join(o.endangering, "and"), a.Name, s.Faults))
+	} else if o.stalling != nil {
+		all = append(all, fmt.Sprintf("this run has %s, so %s may make no progress, but it keeps its safety guarantees",
+			textutil.Join(o.stalling, "and"), a.Name))
 	} else if _, setting, err := f.Logged(l.Header); err == nil && len(o.down) > s.stayDown(setting.N) {
 		all = append(all, fmt.Sprintf("with %s down for good, %s is safe but may make no progress",
 			textutil.Join(o.down, "and"), a.Name))
