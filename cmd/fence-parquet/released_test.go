@@ -65,6 +65,37 @@ func TestReleasedNotesOpenWhole(t *testing.T) {
 	}
 }
 
+// TestReleasedDoubtsOpenWhole compares the notes of each cell with those of the table that a file was made from.
+func TestReleasedDoubtsOpenWhole(t *testing.T) {
+	const study, commands = "../../fencekit/study/testdata/released/0.6.0/", "../fence/testdata/released/0.6.0/"
+	for _, c := range []struct{ name, source, kind string }{
+		{"horizon", study + "horizon.csv", evidence.Horizon},
+		{"imprecise", study + "imprecise.json", evidence.Imprecise},
+		{"tails", study + "tails.csv", evidence.Tails},
+		{"violated", study + "violated.csv", evidence.Violated},
+		{"warning", study + "warning.csv", evidence.Warning},
+		{"takeovers", commands + "takeovers.csv", evidence.Waited},
+	} {
+		want := frame.Must(frame.ReadFile(c.source))
+		for _, file := range []string{c.name + ".parquet", c.name + ".arrow"} {
+			out := filepath.Join(t.TempDir(), "out.csv")
+			fine(t, "testdata/released/"+file, out)
+			got := frame.Must(frame.ReadFile(out))
+			if !frame.Equal(got, want) || evidence.OfKind(got.Notes(), c.kind) == nil {
+				t.Fatalf("%s: got\n%v%v\nwant\n%v%v", file, got, got.Notes(), want, want.Notes())
+			}
+			for _, name := range want.Columns() {
+				a, b := frame.Must(got.Column(name)), frame.Must(want.Column(name))
+				for row := range want.Rows() {
+					if a.Role() != b.Role() || !slices.Equal(a.Notes(row), b.Notes(row)) {
+						t.Errorf("%s, %s, row %d: got %v, want %v", file, name, row, a.Notes(row), b.Notes(row))
+					}
+				}
+			}
+		}
+	}
+}
+
 // labelled returns the schema's columns with the labels that they show. An Arrow file also stores the default ones.
 func labelled(f frame.Frame) []frame.ColumnSchema {
 	columns := f.Schema().Columns

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -119,6 +120,7 @@ func dataRuns() []dataRun {
 		// These have the fields that are left out when empty.
 		{"audit" + kept + "workers", "json"}, {"audit" + kept + "misspelt.log", "json"},
 		{"audit" + kept + "election.ndjson", "json"},
+		{"audit" + kept + "0.6.0/downtime.log", "json"},
 		{"schedule --sampling rare --seed 1", "json"},
 		// Which fields of their JSON are null depends on the machine.
 		{"measure clock -d 100ms", "csv"}, {"measure pauses -d 100ms", "csv"},
@@ -130,6 +132,7 @@ func dataRuns() []dataRun {
 		"compare --sampling rare" + few, "margin --sampling rare" + few, "trials --sampling rare" + few,
 		"grid --sampling rare --vary lease=2s,3s" + few, "grid --vary lease=2s,3s --heat work_destroyed_per_year" + few,
 		"run three-processes --explore", "run --list", "run --list mutex",
+		"advise --pauses 40s", "costs election -n 3 --runs 2 --algorithms bully --rows runs",
 		"run mutex/coordinator", "run mutex/coordinator -n 2 --explore",
 		"explain" + kept + "sheets",
 		"causality" + log, "causality --of #0" + log, "causality --from #0 --to #3" + log, "causality --why #3" + log,
@@ -215,6 +218,8 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 		{"lanes --schedule 0.4.0/rare.json -f log", "0.4.0/rare.log"},
 		{"run 0.5.0/system.log -f log", "0.5.0/system.log"},
 		{"run 0.6.0/leader.log -f log", "0.6.0/leader.log"},
+		{"run 0.6.0/bully.log -f log", "0.6.0/bully.log"},
+		{"run 0.6.0/raft.log -f log", "0.6.0/raft.log"},
 		{"snapshot solve 0.6.0/exercise.yaml -f csv", "0.6.0/exercise.csv"},
 	} {
 		got, want := MustRun(t, append(Words(c.args), "--quiet")...), ReadFile(t, c.want)
@@ -238,7 +243,7 @@ func TestReleasedLogsOpenWhole(t *testing.T) {
 	names := []string{"lease.log", "lease.ndjson", "messages.log", "history.log", "application.log",
 		"application.ndjson", "election.log", "election.ndjson",
 		"0.4.0/finish.log", "0.4.0/rare.log", "0.4.0/leader.log", "0.4.0/unread.log", "0.5.0/system.log",
-		"0.6.0/leader.log"}
+		"0.6.0/leader.log", "0.6.0/bully.log", "0.6.0/raft.log", "0.6.0/downtime.log"}
 	for _, file := range frame.Must(os.ReadDir("families")) {
 		names = append(names, "families/"+file.Name())
 	}
@@ -354,6 +359,29 @@ func TestReleasedEvidencePatternsOpenWhole(t *testing.T) {
 	}
 }
 
+// The key "stops serving" gives the time without a primary, both in a pattern file and in a converted log.
+func TestReleasedDowntimeIsMeasured(t *testing.T) {
+	t.Chdir("testdata/released")
+	for _, args := range []string{
+		"audit ../../../../data/elections/patroni-clean --patterns patterns-0.6.0/patroni.yaml",
+		"audit 0.6.0/downtime.log",
+	} {
+		var got []struct {
+			Leaders struct {
+				Changes []struct {
+					Downtime time.Duration `json:"downtime_ns"`
+				}
+			}
+		}
+		if err := json.Unmarshal([]byte(MustRun(t, Words(args+" -f json")...)), &got); err != nil {
+			t.Fatal(err)
+		}
+		if changes := got[0].Leaders.Changes; len(changes) != 1 || changes[0].Downtime != 2581*time.Millisecond {
+			t.Errorf("fence %s: got %+v, want one change with a downtime of 2.581 s", args, changes)
+		}
+	}
+}
+
 // TestReleasedReportsAreNotLogs puts each stored report beside the logs of an election.
 func TestReleasedReportsAreNotLogs(t *testing.T) {
 	log := ReadFile(t, "../../fencekit/leaders/testdata/losses/keepalived-kill/lb-1.log")
@@ -369,7 +397,9 @@ func TestReleasedReportsAreNotLogs(t *testing.T) {
 
 // The wording of a report can also identify it, so TestReleasedReportsAreNotLogs would miss a change to the marker.
 func TestReleasedMarkersAreIntact(t *testing.T) {
-	for _, name := range samples(t, "reports-0.4.0/*") {
+	marked := slices.Concat(samples(t, "reports-0.4.0/*"), samples(t, "reports-0.6.0/history.txt"),
+		samples(t, "reports-0.6.0/loss.[mt]*"))
+	for _, name := range marked {
 		text := ReadFile(t, name)
 		if _, intact := signature.FindMarker([]byte(text), int64(len(text))); !intact {
 			t.Errorf("%s has no intact marker", name)

@@ -25,7 +25,8 @@ import (
 //
 // The folder 0.6.0 adds the notes of cells. exact has zeros by construction, and is laid out with Across. functions has
 // a user's posture. least is the result of Concat and Least. run and observed have the roles of those names, and
-// renamed has a column whose role names its limits.
+// renamed has a column whose role names its limits. The others have the kinds of note that released_notes_test.go
+// lists.
 const releasedFolder = "testdata/released"
 
 // TestReleasedTablesOpenWhole reads each table and saves it again. The values must be the same, and the new .meta.json
@@ -141,6 +142,13 @@ func checkSavedAs(t *testing.T, table Table, name string) {
 	params, _ := want["params"].(map[string]any)
 	for parameter := range varied { // the released file has a default that its rows did not run
 		delete(params, parameter)
+	}
+	if schema := want["frame"].(map[string]any); schema["notes"] != nil {
+		// These are worded anew from the notes, which TestReleasedCellsKeepTheirNotes compares cell by cell.
+		delete(want, "summary")
+		delete(want, "horizon_note")
+		delete(schema, "caption")
+		delete(schema, "notes")
 	}
 	checkIncludes(t, name+metaSuffix, got, want)
 }

@@ -1,0 +1,184 @@
+package study
+
+import (
+	"bytes"
+	"encoding/gob"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"fence/fencekit/frame"
+	"fence/internal/evidence"
+)
+
+// These folders have the tables that 0.6.0 wrote, from this package and from its commands.
+const (
+	notedTables   = releasedFolder + "/0.6.0/"
+	commandTables = "../../cmd/fence/testdata/released/0.6.0/"
+)
+
+// tablesIn returns the paths of the tables in a folder that have a .meta.json file.
+func tablesIn(t *testing.T, folder string) (paths []string) {
+	for _, path := range frame.Must(filepath.Glob(folder + "*" + metaSuffix)) {
+		paths = append(paths, strings.TrimSuffix(path, metaSuffix))
+	}
+	if paths == nil {
+		t.Fatalf("%s has no tables", folder)
+	}
+	return paths
+}
+
+// TestReleasedCellsKeepTheirNotes opens every table in every form, also after saving it again.
+func TestReleasedCellsKeepTheirNotes(t *testing.T) {
+	for _, path := range slices.Concat(tablesIn(t, notedTables), tablesIn(t, commandTables)) {
+		again := filepath.Join(t.TempDir(), filepath.Base(path))
+		Read(path).Save(again)
+		if !bytes.Equal(frame.Must(os.ReadFile(again)), frame.Must(os.ReadFile(path))) {
+			t.Errorf("%s has other cells when it is saved again", path)
+		}
+		checkNotes(t, path, "frame.ReadFile", frame.Must(frame.ReadFile(path)))
+		checkNotes(t, path, "Read", Read(path).f)
+		checkNotes(t, path, "Save and Read", Read(again).f)
+	}
+	for _, path := range tablesIn(t, notedTables) {
+		name := strings.TrimPrefix(path, releasedFolder+"/")
+		decoded := releasedGob(t, strings.TrimSuffix(name, filepath.Ext(name)))
+		checkNotes(t, path, "gob", decoded.f)
+		checkSavedAs(t, decoded, name)
+		checkSavedAs(t, Read(path), name)
+	}
+}
+
+// A frame has two more forms: its own gob, and CSV that begins with its schema.
+func TestReleasedFramesKeepTheirNotes(t *testing.T) {
+	const path = notedTables + "horizon.csv"
+	var decoded frame.Frame
+	data := frame.Must(os.ReadFile(notedTables + "horizon-frame.gob"))
+	if err := gob.NewDecoder(bytes.NewReader(data)).Decode(&decoded); err != nil {
+		t.Fatal(err)
+	}
+	typed := frame.Must(frame.ReadFile(notedTables + "horizon-typed.csv"))
+	for form, f := range map[string]frame.Frame{"gob": decoded, "typed CSV": typed} {
+		if want := frame.Must(frame.ReadFile(path)); !frame.Equal(f.WithCaption(""), want.WithCaption("")) {
+			t.Errorf("%s: got\n%v\nwant\n%v", form, f, want)
+		}
+		checkNotes(t, path, form, f)
+	}
+}
+
+// A kind that has been renamed would still be read and saved, but would lose its meaning.
+func TestReleasedNotesKeepTheirKinds(t *testing.T) {
+	for path, kinds := range map[string][]string{
+		notedTables + "exact.csv": {evidence.Description, evidence.Settings, evidence.Trials, evidence.Seeds,
+			evidence.Sweep, evidence.Exact},
+		notedTables + "horizon.csv":    {evidence.Horizon, evidence.Summary},
+		notedTables + "short.json":     {evidence.Warning},
+		notedTables + "tails.csv":      {evidence.Tails, evidence.Unrecorded, evidence.Low, evidence.High},
+		notedTables + "imprecise.json": {evidence.Imprecise},
+		notedTables + "optimum.csv":    {evidence.Search, evidence.Optimum, evidence.Remark},
+		notedTables + "baseline.csv":   {evidence.Baseline},
+		notedTables + "violated.csv":   {evidence.Violated, evidence.Rule, evidence.Hung},
+		notedTables + "unfinished.csv": {evidence.Unfinished, evidence.Undecided, evidence.Assumption},
+		notedTables + "warning.csv":    {evidence.Warning, evidence.Knobs, evidence.SampleSize},
+		notedTables + "leader.csv":     {evidence.NoLeader, evidence.Waited},
+		notedTables + "outlasted.csv":  {evidence.Outlasted},
+		notedTables + "old.csv":        {evidence.OldSummary},
+		notedTables + "changed.csv":    {evidence.Changed},
+
+		commandTables + "horizon.csv":   {evidence.Horizon},
+		commandTables + "tails.json":    {evidence.Tails},
+		commandTables + "imprecise.csv": {evidence.Imprecise},
+		commandTables + "warning.csv":   {evidence.Warning},
+		commandTables + "violated.json": {evidence.Violated, evidence.Rule},
+		commandTables + "takeovers.csv": {evidence.Waited, evidence.PresetLease},
+	} {
+		notes := Read(path).f.Notes()
+		for _, kind := range kinds {
+			if evidence.OfKind(notes, kind) == nil {
+				t.Errorf("%s has no note of the kind %q", path, kind)
+			}
+		}
+	}
+	restates := func(n frame.Note) bool { return evidence.Restated(n) == verdictColumn }
+	if !slices.ContainsFunc(Read(notedTables+"optimum.csv").f.Notes(), restates) {
+		t.Error("optimum.csv has no note that restates its verdict")
+	}
+	_, high, _ := evidence.Widened(0, 0, Read(notedTables+"tails.csv").column("work_destroyed_per_year").Notes(0))
+	if want := 2.609801521408707e+06; high != want {
+		t.Errorf("tails.csv: the recording bounds the rate by %v, want %v", high, want)
+	}
+}
+
+// A fileNote is a note as a .meta.json file has it. It is not a frame.Note, so that a change to that type is noticed.
+type fileNote struct {
+	Kind, Text, Effect string
+	Value              float64
+}
+
+// checkNotes checks that each cell has the notes that the .meta.json file beside a table gives it. A later version may
+// add notes, but none that vouches for a cell or calls the file changed.
+func checkNotes(t *testing.T, path, form string, f frame.Frame) {
+	t.Helper()
+	for name, cells := range notesInFile(t, path, f.Rows()) {
+		column := frame.Must(f.Column(name))
+		for row, want := range cells {
+			var got []fileNote
+			for _, n := range column.Notes(row) {
+				note := fileNote{n.Kind, n.Text, string(n.Effect), n.Value}
+				if (n.Effect == frame.NoteVouches || n.Kind == evidence.Changed) && !slices.Contains(want, note) {
+					t.Errorf("%s by %s: %s, row %d has gained %+v", path, form, name, row, note)
+					return
+				}
+				got = append(got, note)
+			}
+			if i := slices.IndexFunc(want, func(n fileNote) bool { return !slices.Contains(got, n) }); i >= 0 {
+				t.Errorf("%s by %s: %s, row %d has lost %+v", path, form, name, row, want[i])
+				return
+			}
+		}
+	}
+}
+
+// notesInFile decodes the notes of each cell without package frame.
+func notesInFile(t *testing.T, path string, rows int) map[string][][]fileNote {
+	var file struct {
+		Frame struct {
+			Notes struct {
+				Notes   []fileNote
+				Layouts []struct{ Sets, Runs string }
+				Columns map[string]int
+			}
+		}
+	}
+	if err := json.Unmarshal(frame.Must(os.ReadFile(path+metaSuffix)), &file); err != nil {
+		t.Fatal(err)
+	}
+	stored, cells := file.Frame.Notes, map[string][][]fileNote{}
+	if len(stored.Columns) == 0 || rows == 0 {
+		t.Fatalf("%s has no notes, or no rows", path)
+	}
+	for name, i := range stored.Columns {
+		sets := strings.Split(stored.Layouts[i].Sets, ",")
+		var setOfRow []int // repeated as needed
+		for run := range strings.FieldsSeq(stored.Layouts[i].Runs) {
+			var set, count int
+			frame.Must(fmt.Sscanf(run, "%d*%d", &set, &count))
+			setOfRow = append(setOfRow, slices.Repeat([]int{set}, count)...)
+		}
+		if setOfRow == nil {
+			setOfRow = []int{0}
+		}
+		cells[name] = make([][]fileNote, rows)
+		for row := range rows {
+			for index := range strings.FieldsSeq(sets[setOfRow[row%len(setOfRow)]]) {
+				cells[name][row] = append(cells[name][row], stored.Notes[frame.Must(strconv.Atoi(index))])
+			}
+		}
+	}
+	return cells
+}
