@@ -14,10 +14,11 @@ import (
 	"unicode/utf8"
 )
 
-const maxColumns, tabWidth = 120, 4
+const maxColumns, tabWidth, mostSlack = 120, 4, 50
 
 // styleRules are the rules that older code breaks in thousands of places. No total may rise, so new code keeps the
-// rules, and old code need not be rewritten. Lower a total when "go test -v" says that it has fallen.
+// rules, and old code need not be rewritten. A total that is mostSlack too high must be lowered, or it would let new
+// cases pass.
 var styleRules = []struct {
 	name, advice string
 	find         func(*token.FileSet, source) []int // returns the numbers of the offending lines
@@ -38,6 +39,8 @@ func TestStyleTotalsDoNotRise(t *testing.T) {
 			total += len(f.lines)
 		}
 		switch {
+		case total <= rule.total-mostSlack:
+			t.Errorf("%s has fallen from %d to %d: lower its total in styleRules", rule.name, rule.total, total)
 		case total < rule.total:
 			t.Logf("%s has fallen from %d to %d", rule.name, rule.total, total)
 		case total > rule.total:
