@@ -21,5 +21,5 @@ func Example() {
 	}
 	// Output:
 	// one leader at a time: Violated: P3 becomes the leader while P4 leads
-	// no writes from a replaced leader: OK: no applied write came from a replaced leader (24 checked)
+	// no leader overwrites its successor: OK: no applied write came from a replaced leader (24 checked)
 }

@@ -27,7 +27,7 @@ func TestFaultsThatOnlyStopProgress(t *testing.T) {
 	}{
 		{"consensus", "raft", "at 1ms partition P1 <-> P2,P3", true},
 		{"election", "raft", "at 1ms partition P1 <-> P2,P3", true},
-		{"commit", "two-phase", "at 1ms crash C", true},
+		{"commit", "two-phase", "at 1ms partition C <-> P1,P2,P3", true},
 		{"mutex", "ricart-agrawala", "at 1ms crash P1", true},
 		{"mutex", "ricart-agrawala", "at 0ms lose 1 for 1s", true},
 		{"mutex", "lamport-queue", "at 0ms lose 1 for 1s", false}, // a later message may overtake the lost one

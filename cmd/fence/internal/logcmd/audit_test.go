@@ -164,7 +164,7 @@ func TestAuditOfAnotherFamily(t *testing.T) {
 			[]string{`"family": "causal"`, `"causal_violation": 1`,
 				`"max_late_ms": 4`}},
 		{[]string{"audit", "fine.txt"}, cli.ExitFine, []string{"fine.txt: 2 events of family hlc; ", "findings: none",
-			"timestamps within the bound Unknown"}},
+			"timestamps within the bound    Unknown"}},
 		{[]string{"audit", "talk.txt"}, cli.ExitFine,
 			[]string{"fence causality"}},
 	} {
