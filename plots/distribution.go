@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 	"sort"
-	"strings"
 
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
@@ -52,7 +51,7 @@ func (t *table) groupsOf(column string, read func(string) []float64, options gro
 		if missing := sliceutil.Where(s.rows, func(row int) bool { return math.IsNaN(values[row]) }); missing != nil {
 			why := sliceutil.Distinct(sliceutil.Map(missing, func(row int) string { return causes[row] }))
 			group.omission = rowinfo.Omission{
-				Omitted: int64(len(missing)), Total: int64(len(s.rows)), Noun: noun, Why: strings.Join(why, " or "),
+				Omitted: int64(len(missing)), Total: int64(len(s.rows)), Noun: noun, Causes: why,
 			}
 		}
 		return group

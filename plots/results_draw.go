@@ -135,10 +135,10 @@ func omissionKey(omissions []rowinfo.Omission) string {
 	worst := slices.MaxFunc(omissions, func(a, b rowinfo.Omission) int { return cmp.Compare(a.Share(), b.Share()) })
 	var causes []string
 	for _, o := range omissions {
-		causes = append(causes, strings.Split(o.Why, " or ")...)
+		causes = append(causes, o.Causes...)
 	}
-	if slices.ContainsFunc(omissions, func(o rowinfo.Omission) bool { return o != worst }) {
-		worst.Why = strings.Join(sliceutil.Distinct(causes), " or ")
+	if slices.ContainsFunc(omissions, func(o rowinfo.Omission) bool { return o.String() != worst.String() }) {
+		worst.Causes = sliceutil.Distinct(causes)
 		return "up to " + worst.String()
 	}
 	return worst.String()

@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/steps"
 	"fence/fencekit/trace"
+	"fence/internal/action"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 	"fence/plots/internal/scene"
@@ -71,8 +72,10 @@ func stepNotes(d *steps.Diagram) (notes []scene.Note) {
 		switch {
 		case !slices.ContainsFunc(logged, scene.Explains), i == d.Stressed && !isWrite:
 		case annotated[moment{d.Who(i), s.At}]:
-			if _, conclusion, hasReason := strings.Cut(text, ": "); hasReason {
-				text = conclusion
+			for _, a := range s.Actions {
+				if a.Kind == action.Conclude && slices.Contains(s.Words, a.Words) { // a lesson may hide the words
+					text = a.Operands[0]
+				}
 			}
 		default:
 			continue

@@ -19,6 +19,7 @@ import (
 	"fence/internal/input/infile"
 	cells "fence/internal/input/table"
 	"fence/internal/input/textfile"
+	"fence/internal/private"
 )
 
 // conversion is one run of the program.
@@ -68,7 +69,7 @@ func (c *conversion) run(args []string) error {
 	for _, remark := range t.Remarks() {
 		fmt.Fprintf(c.a.stderr, "fence-parquet: %s: %s\n", frame.Printable(args[0], false), remark)
 	}
-	if !c.sheet && slices.ContainsFunc(t.Remarks(), cells.IsCautious) {
+	if !c.sheet && bool(private.Get[cells.Cautious](t)) {
 		c.a.say("add --sheet to drop rows of totals and to read cells such as 12 ms as durations")
 	}
 	if to == "" {

@@ -4,6 +4,7 @@ program: client-go
 preset: kubernetes
 lease: 15s
 never logs: renewals (except with -v=5) and releases; a leader that is killed says nothing
+failed release: Failed to release
 
 asks:
   - attempting to acquire leader lease {lock}

@@ -1,12 +1,14 @@
 package coordination
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/action"
 )
 
 // call is every message of an order under a lease. Each reply repeats what the request said, so the site keeps no state for it.
@@ -63,15 +65,17 @@ func (h *holder) Receive(env *sim.Env, _ sim.NodeID, m sim.Message) {
 		h.site.answer(env, c.ID, c.Seat)
 		h.release(env, c)
 	case c.Step == refused, now(env)-c.Asked >= leaseTime: // counted from the request, so the site never overestimates its lease
-		env.Say("its lease is over: starts again")
+		const decision = "starts again"
+		env.Say("its lease is over: %s", decision, action.Conclude, decision)
 		h.release(env, c)
 		if slices.Contains(h.site.open, c.ID) {
 			h.sell(env, c.ID)
 		}
 	case c.Step == value:
 		c.Seat++
-		env.Say("counted from its request, %v of the lease are left: sends the write for seat %d, with token %d",
-			leaseTime-(now(env)-c.Asked), c.Seat, c.Token)
+		decision := fmt.Sprintf("sends the write for seat %d, with token %d", c.Seat, c.Token)
+		env.Say("counted from its request, %v of the lease are left: %s", leaseTime-(now(env)-c.Asked), decision,
+			action.Conclude, decision)
 		h.write(env, c)
 	case h.site.seats:
 		env.Send(h.store, c.as(read))

@@ -77,11 +77,14 @@ func (t *csvTable) infer(j int, cells *textCells, gap func(string, uint8) bool) 
 		}
 	}
 	if t.text.Ignore(j); numbers >= words {
-		why = cmp.Or(why, refused, errors.New(table.Lossy))
+		why = cmp.Or(why, refused, errLossy)
+		t.text.Cautious = t.text.Cautious || why == errLossy
 		t.remarks = append(t.remarks, fmt.Sprintf("column %s is read as text: %v", quoted(t.columns[j].name), why))
 	}
 	return Column{}, false
 }
+
+var errLossy = errors.New("converting its cells to numbers would lose zeros, digits, separators or units")
 
 // unitIn returns the unit of time that ends the name of a column, or "".
 func unitIn(name string) string {

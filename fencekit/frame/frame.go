@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"fence/internal/input/table"
+	"fence/internal/private"
 	"fence/internal/usererr"
 )
 
@@ -22,7 +24,10 @@ type Frame struct {
 	// positions speeds up the search for a column of a wide frame. It is shared and never changed, so an operation that
 	// moves columns leaves it out of date, and [Frame.find] checks each entry that it uses.
 	positions map[string]int
+	caution   // of the reader; files do not store it
 }
+
+type caution = private.Field[table.Cautious]
 
 // indexed returns the frame with positions, if it is so wide that a search for each of its columns would be slow.
 func (f Frame) indexed() Frame {

@@ -25,8 +25,8 @@ func framesForGob() []Frame {
 func TestGobKeepsAllOfAFrame(t *testing.T) {
 	n := reflect.TypeFor[Frame]().NumField() + reflect.TypeFor[Column]().NumField() +
 		reflect.TypeFor[Meta]().NumField() + reflect.TypeFor[Role]().NumField()
-	if n != 28 { // positions is not coded, since it follows from the columns
-		t.Errorf("got %d fields, want 28: a new one must be coded in gob.go, with another gobForm", n)
+	if n != 29 { // positions follows from the columns, and caution is only for the caller of a reader
+		t.Errorf("got %d fields, want 29: a new one must be coded in gob.go, with another gobForm", n)
 	}
 	for _, f := range framesForGob() {
 		var b bytes.Buffer

@@ -66,9 +66,10 @@ func (q inquiry) exitsLate() bool {
 
 // showsReleaseOnCancel reports whether the holder seems to have tried to release the lease after its loss.
 func (q inquiry) showsReleaseOnCancel() bool {
-	isRelease := func(e trace.Event) bool { return strings.Contains(e.First("said"), "Failed to release") }
-	return q.program().isClientGo() &&
-		(q.exitsLate() || slices.ContainsFunc(q.between(q.a, q.a.lostAt(), q.a.To+q.lease), isRelease))
+	p := q.program()
+	isRelease := func(e trace.Event) bool { return strings.Contains(e.First("said"), p.FailedRelease) }
+	return p.isClientGo() && q.exitsLate() || p.Preset == defaultPreset && p.FailedRelease != "" &&
+		slices.ContainsFunc(q.between(q.a, q.a.lostAt(), q.a.To+q.lease), isRelease)
 }
 
 // explainLateExit adds the time from the loss to a late exit.

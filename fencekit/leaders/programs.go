@@ -33,6 +33,9 @@ type program struct {
 	// Serves is set if the program may hold its lock while the service that it manages is down.
 	Serves bool `json:"serves,omitempty"`
 
+	// FailedRelease is a phrase of the line that a leader logs if it cannot release the lease.
+	FailedRelease string `json:"failed_release,omitempty"`
+
 	// Secondary is set for a service or a library whose lines often lie beside those of an application. Its elections
 	// count only if the logs have no others.
 	Secondary bool `json:"secondary,omitempty"`
@@ -55,7 +58,7 @@ type program struct {
 // propertyKeys are the keys of a pattern file that describe the program.
 var propertyKeys = []string{"program", "lock", "never logs", "preset", "lease", "usual leases", "reports silence after",
 	"gives up after", "notices within", "harmless overlap", "secondary", "session", "evidence alone",
-	"leader prefix", "follower prefix"}
+	"leader prefix", "follower prefix", "failed release"}
 
 // setProperty sets one of propertyKeys.
 func (p *Patterns) setProperty(key string, value *yaml.Node) (err error) {
@@ -73,6 +76,8 @@ func (p *Patterns) setProperty(key string, value *yaml.Node) (err error) {
 		p.lock = text
 	case "never logs":
 		p.NeverLogs = text
+	case "failed release":
+		p.FailedRelease = text
 	case "harmless overlap":
 		p.Harmless = text
 	case "evidence alone":

@@ -8,46 +8,52 @@ import (
 
 	"fence/fencekit/steps"
 	"fence/internal/label"
+	"fence/internal/sliceutil"
 )
 
-// givenParts tells the instance: who takes part, the keys of the file, and the knobs that it or the algorithm's preset
-// sets.
-func (s *stage) givenParts(solution *steps.Diagram) []string {
-	var processes, servers []string
+// instance returns who takes part, the keys of the file, and the knobs that it or the algorithm's preset sets.
+func (s *stage) instance(solution *steps.Diagram) *label.Instance {
+	in := &label.Instance{}
 	for _, lane := range solution.Lanes {
 		text := lane.Name
 		if lane.Note != "" {
 			text += " (" + lane.Note + ")"
 		}
 		if slices.Contains(s.own[:len(s.in.Names)], lane.Name) {
-			processes = append(processes, text)
+			in.Processes = append(in.Processes, text)
 		} else {
-			servers = append(servers, text)
+			in.Servers = append(in.Servers, text)
 		}
 	}
-	parts := []string{strings.Join(processes, ", ")}
-	if servers != nil {
-		parts[0] += " with " + strings.Join(servers, ", ")
-	}
 	for _, e := range slices.Concat(s.given, s.knobs) {
-		parts = append(parts, e.key+": "+e.value)
+		in.Settings = append(in.Settings, [2]string{e.key, e.value})
 	}
 	_, evaluated, _ := s.family.Logged(s.config.Header) // a preset's value may be an expression
 	for _, knob := range slices.Sorted(maps.Keys(s.algorithm.Preset)) {
 		_, set := s.in.Knobs[knob]
 		if value := cmp.Or(evaluated.Knobs[knob], s.algorithm.Preset[knob]); !set && value != "0s" {
-			parts = append(parts, s.told(knob)+": "+value)
+			in.Settings = append(in.Settings, [2]string{s.told(knob), value})
 		}
 	}
 	if s.in.Assumed != nil {
-		parts = append(parts, label.AssumedKey+": "+strings.Join(s.in.Assumed, ", and "))
+		in.Settings = append(in.Settings, [2]string{label.AssumedKey, strings.Join(s.in.Assumed, ", and ")})
 	}
-	return parts
+	return in
+}
+
+// givenParts formats an instance for [Solution.Given].
+func givenParts(in *label.Instance) []string {
+	nodes := strings.Join(in.Processes, ", ")
+	if in.Servers != nil {
+		nodes += " with " + strings.Join(in.Servers, ", ")
+	}
+	settings := sliceutil.Map(in.Settings, func(s [2]string) string { return s[0] + ": " + s[1] })
+	return append([]string{nodes}, settings...)
 }
 
 // exercise returns what the file gives, as steps without their consequences.
 func (s *stage) exercise(solution *steps.Diagram) *steps.Diagram {
-	given := slices.Concat([]string{s.family.Name + "/" + s.algorithm.Name}, s.givenParts(solution)[1:])
+	given := slices.Concat([]string{s.family.Name + "/" + s.algorithm.Name}, givenParts(s.instance(solution))[1:])
 	title := cmp.Or(s.question.value, s.in.Question, s.teaching.Question, "What happens?")
 	if s.teaching.QuestionDiagram != nil && len(solution.Steps) <= steps.Most {
 		if d := s.teaching.QuestionDiagram(solution, s.in); d != nil {

@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/steps"
 	"fence/internal/label"
+	"fence/internal/private"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -25,7 +26,9 @@ func (s *stage) hide(out *Solution) {
 	}
 	if hidden != nil {
 		dropEmptySteps(out.Diagram)
-		out.Given = append(out.Given, label.HiddenKey+": "+strings.Join(hidden, ", "))
+		in := private.Get(out.instance)
+		in.Settings = append(in.Settings, [2]string{label.HiddenKey, strings.Join(hidden, ", ")})
+		out.Given = givenParts(in)
 	}
 }
 

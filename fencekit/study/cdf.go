@@ -88,7 +88,7 @@ func (t Table) withoutUndefined(column string, series []string) Table {
 	}
 	hasValue := t.seriesWithValues(c, series)
 	kept := sliceutil.Where(rows, func(row int) bool {
-		isCensored := rowinfo.Omission{Omitted: 1, Why: causes[row]}.Unknown()
+		isCensored := rowinfo.Omission{Omitted: 1, Causes: []string{causes[row]}}.Unknown()
 		return !c.Missing(row) || isCensored || !hasValue[t.describe(series, row)]
 	})
 	t.f = nb.Must(t.f.Take(kept...))

@@ -115,7 +115,8 @@ func TestACDFEndsAtTheShareThatFinished(t *testing.T) {
 			}
 		}
 	}
-	text := rowinfo.Omission{Omitted: 10 - int64(finished), Total: 10, Noun: "runs", Why: "unfinished"}.String()
+	text := rowinfo.Omission{Omitted: 10 - int64(finished), Total: 10, Noun: "runs",
+		Causes: []string{"unfinished"}}.String()
 	wantShown(t, runs.Select("leaderless_ms").CDF("leaderless_ms"), text, text)
 
 	means := cutOff().Select("leaderless_ms")

@@ -15,12 +15,13 @@ type Kind string
 
 // The kinds of action, with their operands.
 const (
-	Crash   Kind = "crash"
-	Restart Kind = "restart"
-	Send    Kind = "send"   // what the step's messages carry
-	Choose  Kind = "choose" // a clock's sample, counted from 0; or the candidates of an election
-	Drop    Kind = "drop"   // a message or a version is discarded
-	Skip    Kind = "skip"   // an operation or a successor is passed over
+	Crash    Kind = "crash"
+	Restart  Kind = "restart"
+	Send     Kind = "send"     // what the step's messages carry
+	Choose   Kind = "choose"   // a clock's sample, counted from 0; or the candidates of an election
+	Drop     Kind = "drop"     // a message or a version is discarded
+	Skip     Kind = "skip"     // an operation or a successor is passed over
+	Conclude Kind = "conclude" // the step's decision without its reason, for a picture with little room
 
 	// Clocks.
 	Estimate Kind = "estimate"

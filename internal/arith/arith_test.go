@@ -26,3 +26,14 @@ func TestPlusSaturates(t *testing.T) {
 		t.Errorf("got %v, want the largest duration", got)
 	}
 }
+
+func TestRoundUp(t *testing.T) {
+	for _, c := range []struct{ x, want float64 }{
+		{0, 0}, {1.21, 1.3}, {0.1 + 0.2, 0.3}, {99.1, 100}, {-1.29, -1.2}, {-0.996, -0.99}, {3.01e-11, 3.1e-11},
+		{math.Inf(1), math.Inf(1)},
+	} {
+		if got := RoundUp(c.x, 2); got != c.want {
+			t.Errorf("RoundUp(%v, 2) = %v, want %v", c.x, got, c.want)
+		}
+	}
+}

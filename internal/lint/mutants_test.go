@@ -46,6 +46,15 @@ var mutants = []mutant{
 		code: "import \"strings\"\n\nvar s string\nvar _ = strings.TrimSuffix(\"a line at \"+s, \" \")"},
 	{name: "a phrase of another program", dir: "fencekit/recordings",
 		code: "import \"strings\"\n\nvar _ = strings.Contains(\"\", \"took too long\")"},
+	{name: "a caption is cut at a full stop", dir: "internal/present/document", want: `uses ". " as a separator`,
+		code: "import \"strings\"\n\nvar _, _, _ = strings.Cut(\"\", \". \")"},
+	{name: "a reader splits sentences", dir: "fencekit/recordings", want: `uses ". " as a separator`,
+		code: "import \"strings\"\n\nvar _ = strings.SplitAfterN(\"\", \". \", 2)"},
+	{name: "a full stop has a name", dir: "plots", want: `uses ". " as a separator`,
+		code: "import \"strings\"\n\nconst stop = \". \"\n\nvar _ = strings.Index(\"\", stop)"},
+	{name: "a full stop is matched", dir: "plots", want: `uses ". " as a separator`,
+		code: "import \"regexp\"\n\nvar _ = regexp.MustCompile(`\\.\\s+`)"},
+	{name: "sentences are joined", dir: "plots", code: "import \"strings\"\n\nvar _ = strings.Join(nil, \". \")"},
 
 	// Layers.
 	{name: "downwards", dir: "fencekit/lease", code: `import _ "MODULE/fencekit/dist"`},

@@ -16,7 +16,7 @@ var mayReadPhrases = []string{
 	// The logs, files and errors of other programs.
 	"cmd/fence-kernel/", "cmd/fence/internal/lab/", "fencekit/applog/", "fencekit/clocksync/ntplog/",
 	"fencekit/export/shiviz_read.go", "fencekit/recordings/", "internal/input/", "scripts/",
-	"fencekit/leaders/exits.go", "fencekit/leaders/guesses.go",
+	"fencekit/leaders/guesses.go",
 	"servers/", // in the module live
 	// The keys, steps, answers and cells that users write.
 	"fencekit/election/teaching.go", "fencekit/leaders/programs.go", "fencekit/lesson/expect.go",
@@ -33,7 +33,7 @@ var (
 	twoWords = regexp.MustCompile(`(?:^|[^\\\w])[A-Za-z]{2,}[,;:]? [A-Za-z]{2,}`)
 	// searchFunction matches the functions of strings, bytes and slices whose second argument is searched for.
 	searchFunction = regexp.MustCompile(`^(Contains|HasPrefix|HasSuffix|Cut|CutPrefix|CutSuffix|Index|LastIndex|` +
-		`TrimPrefix|TrimSuffix|Replace|ReplaceAll|Split|SplitSeq|EqualFold)$`)
+		`TrimPrefix|TrimSuffix|Replace|ReplaceAll|Split(After)?(N|Seq)?|EqualFold)$`)
 )
 
 // checkPhrases finds comparisons with a literal of several words, which break silently when the sentence that they
@@ -55,6 +55,57 @@ func checkPhrases(p *pkg) (findings []string) {
 		}
 	}
 	return findings
+}
+
+// maySplitSentences lists the files that split text which users write: their captions, and their patterns' explanations.
+var maySplitSentences = []string{"plots/panels.go", "fencekit/leaders/evidence.go", "fencekit/leaders/stalls.go"}
+
+// checkSentenceSplits finds searches for the end of a sentence. They lose a part of a text when it gains a sentence or
+// an abbreviation.
+func checkSentenceSplits(p *pkg) (findings []string) {
+	for _, s := range p.sources {
+		if s.test || slices.Contains(maySplitSentences, s.name) {
+			continue
+		}
+		for node := range ast.Preorder(s.file) {
+			if call, ok := node.(*ast.CallExpr); ok && slices.ContainsFunc(comparedIn(call), p.isSentenceEnd) {
+				findings = append(findings, fmt.Sprintf(`%s:%d: uses ". " as a separator: pass the sentences as values`,
+					s.name, p.fset.Position(call.Pos()).Line))
+			}
+		}
+	}
+	return findings
+}
+
+// isSentenceEnd reports whether an expression is ". ", a regular expression for it, or a name that the package
+// declares with such a value.
+func (p *pkg) isSentenceEnd(e ast.Expr) bool {
+	for node := range ast.Preorder(e) {
+		if name, ok := node.(*ast.Ident); ok {
+			node = p.declaredValue(name.Name)
+		}
+		if literal, ok := node.(*ast.BasicLit); ok {
+			if text, _ := strconv.Unquote(literal.Value); slices.Contains(sentenceEnds, text) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+var sentenceEnds = []string{". ", `\. `, `\. +`, `\.\s`, `\.\s+`}
+
+// declaredValue returns the literal of a constant or variable of the package, or nil.
+func (p *pkg) declaredValue(name string) ast.Node {
+	for _, s := range p.sources {
+		for node := range ast.Preorder(s.file) {
+			spec, ok := node.(*ast.ValueSpec)
+			if ok && len(spec.Values) == 1 && spec.Names[0].Name == name {
+				return spec.Values[0]
+			}
+		}
+	}
+	return nil
 }
 
 // comparedIn returns the expressions that a node compares with, or searches for.

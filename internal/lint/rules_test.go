@@ -10,7 +10,7 @@ import (
 var rules = []func(*pkg) []string{
 	checkLayers, checkForbiddenImports, checkForbiddenNames, checkMath, checkMapOrder, checkGoroutines,
 	checkConstraints, checkFunctionLength, checkPackageComment, checkExamples, checkOpenEnds, checkInputs,
-	checkTimeParsers, checkPhrases,
+	checkTimeParsers, checkPhrases, checkSentenceSplits,
 }
 
 // TestMain changes to the module root, so that findings name files as an editor expects.
@@ -49,7 +49,7 @@ func TestLiveKeepsTheForm(t *testing.T) {
 	t.Chdir("live")
 	for _, p := range loadPackages(t, modulePath(t)) {
 		for _, finding := range slices.Concat(checkFunctionLength(p), checkPackageComment(p), checkOpenEnds(p),
-			checkInputs(p), checkTimeParsers(p), checkPhrases(p)) {
+			checkInputs(p), checkTimeParsers(p), checkPhrases(p), checkSentenceSplits(p)) {
 			t.Error("live/" + finding)
 		}
 	}

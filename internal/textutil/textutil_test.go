@@ -48,3 +48,9 @@ func TestFew(t *testing.T) {
 		}
 	}
 }
+
+func TestParagraph(t *testing.T) {
+	if got, want := Paragraph("One", "", " etcd is two. ", "Three?"), "One. etcd is two. Three?"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -37,10 +37,7 @@ func (h *History) places(v audit.Verdict) string {
 func (c *Conflicts) Lines(full bool) (lines []string) {
 	all, names := c.verdicts()
 	for i, v := range append(all, c.classes()...) {
-		lines = append(lines, v.Property+": "+v.Outcome.String())
-		for part := range strings.SplitSeq(v.Sentence, "; ") {
-			lines = append(lines, "  "+part)
-		}
+		lines = append(lines, v.Property+": "+v.Outcome.String(), "  "+v.Sentence)
 		if v.Witness != nil && (i == 0 || v.Property == strictly && all[0].Witness == nil) {
 			lines = append(lines, "  see "+c.places(v))
 		}

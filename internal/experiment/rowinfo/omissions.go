@@ -11,23 +11,27 @@ import (
 // An Omission counts the repetitions that a value leaves out. The zero value means that it leaves out none.
 type Omission struct {
 	Omitted, Total int64
-	Noun           string // "runs", "trials" or "rows"
-	Why            string // such as "unfinished" or "without a value"
+	Noun           string   // "runs", "trials" or "rows"
+	Causes         []string // such as "unfinished" or "without a value"
 	// MayCount is true if the value may include some of them after all: a measure of failures counts runs that hang.
 	MayCount bool
 }
 
 // String returns a phrase such as "45 of 60 runs unfinished".
 func (o Omission) String() string {
-	return frame.Grouped(o.Omitted) + " of " + frame.Grouped(o.Total) + " " + o.Noun + " " + o.Why
+	return frame.Grouped(o.Omitted) + " of " + frame.Grouped(o.Total) + " " + o.Noun + " " + o.why()
 }
+
+func (o Omission) why() string { return strings.Join(o.Causes, " or ") }
 
 // Share returns the fraction of the repetitions that are left out.
 func (o Omission) Share() float64 { return float64(o.Omitted) / float64(max(o.Total, 1)) }
 
 // Unknown reports whether the repetitions have a true value that nobody measured, so that the mean of the others may be
 // wrong by any amount. It is false if they have no value on purpose, as with a conditional metric.
-func (o Omission) Unknown() bool { return o.Omitted > 0 && o.Why != valueless && o.Why != noLeader }
+func (o Omission) Unknown() bool {
+	return o.Omitted > 0 && !slices.Equal(o.Causes, []string{valueless}) && !slices.Equal(o.Causes, []string{noLeader})
+}
 
 // The reasons for leaving out a repetition.
 const (
@@ -84,14 +88,15 @@ func omissionsOf(f frame.Frame, column string) (omissions []Omission, sources []
 	case has(f, column+"_count", column+"_missing"):
 		present := counts(f, column+"_count")
 		for row, n := range counts(f, column+"_missing") {
-			omissions[row] = Omission{Omitted: n, Total: n + present[row], Noun: "rows", Why: valueless}
+			omissions[row] = Omission{Omitted: n, Total: n + present[row], Noun: "rows", Causes: []string{valueless}}
 		}
 		return withRunCauses(f, column, omissions), slices.Concat([]string{column + "_count", column + "_missing"},
 			runColumns(f, column))
 	case has(f, metric+"_trials", "trials"):
 		present := counts(f, metric+"_trials")
 		for row, n := range counts(f, "trials") {
-			omissions[row] = Omission{Omitted: max(0, n-present[row]), Total: n, Noun: "trials", Why: valueless}
+			omissions[row] = Omission{Omitted: max(0, n-present[row]), Total: n, Noun: "trials",
+				Causes: []string{valueless}}
 		}
 		return omissions, []string{"trials", metric + "_trials"}
 	case has(f, "runs") && !strings.HasSuffix(column, "_formula"):
@@ -108,7 +113,8 @@ func withUnfinishedTakeovers(f frame.Frame, omissions []Omission) []Omission {
 	all := counts(f, "takeovers")
 	for row, n := range counts(f, "unfinished_takeovers") {
 		if n > 0 {
-			omissions[row] = Omission{Omitted: n, Total: all[row], Noun: "takeovers", Why: unfinished, MayCount: true}
+			omissions[row] = Omission{Omitted: n, Total: all[row], Noun: "takeovers", Causes: []string{unfinished},
+				MayCount: true}
 		}
 	}
 	return omissions
@@ -185,7 +191,7 @@ func omittedRuns(f frame.Frame, column string) (omissions []Omission, sources []
 		for row, n := range omitted {
 			if o := &omissions[row]; n > 0 {
 				o.Omitted = min(o.Omitted+n, o.Total)
-				o.Why = strings.TrimPrefix(o.Why+" or "+why, " or ")
+				o.Causes = append(o.Causes, why)
 				o.MayCount = o.MayCount || why == hung
 			}
 		}

@@ -122,7 +122,7 @@ func Reasons(f frame.Frame, column string) []string {
 		case verdicts[row] != "":
 			reasons[row] = verdicts[row]
 		case o.Omitted > 0 && o.Omitted == o.Total:
-			reasons[row] = "all " + o.Noun + " " + o.Why
+			reasons[row] = "all " + o.Noun + " " + o.why()
 		case causes[row] == noLeader:
 			reasons[row] = "runs " + noLeader
 		case c.Role().Kind == frame.RoleShare:

@@ -102,12 +102,13 @@ func (e *Error) Error() string {
 
 // Reader reads one table, a row at a time.
 type Reader struct {
-	Names   []string // of the columns, which may be empty or repeated; nil if the text has no row at all
-	Header  Row      // where the names are
-	Marked  string   // see Options.Mark
-	Titles  []string // the lines above the header that are not comments
-	Foreign bool     // the layout shows that Fence did not write the file
-	CRLF    bool     // lines end as a spreadsheet ends them, and Fence does not
+	Cautious Cautious // about the rows so far
+	Names    []string // of the columns, which may be empty or repeated; nil if the text has no row at all
+	Header   Row      // where the names are
+	Marked   string   // see Options.Mark
+	Titles   []string // the lines above the header that are not comments
+	Foreign  bool     // the layout shows that Fence did not write the file
+	CRLF     bool     // lines end as a spreadsheet ends them, and Fence does not
 
 	in      scanner
 	columns []column

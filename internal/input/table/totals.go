@@ -11,16 +11,8 @@ import (
 // mostSummed is how many rows are added up where the sums can only lead to a remark. Adding parses each number a second time.
 const mostSummed = 5000
 
-// The ends of the remarks on what is left as it is, for fear that Fence wrote the file.
-const (
-	kept  = ", and is kept"
-	Lossy = "converting its cells to numbers would lose zeros, digits, separators or units"
-)
-
-// IsCautious reports whether a remark is one of those.
-func IsCautious(remark string) bool {
-	return strings.Contains(remark, kept) || strings.HasSuffix(remark, Lossy)
-}
+// Cautious is true if rows or cells were left as they are, for fear that Fence wrote the file.
+type Cautious bool
 
 // keepsAll reports whether Fence may have written the file from a frame. Then every row is data, whatever it looks like.
 func (t *Reader) keepsAll() bool { return t.in.KeepRows && !t.Foreign && !t.CRLF }
@@ -32,7 +24,8 @@ func (t *Reader) isData(row Row) bool {
 			t.note(row, "repeats the header and is left out")
 			return false
 		}
-		t.note(row, "repeats the header"+kept)
+		t.Cautious = true
+		t.note(row, "repeats the header, and is kept")
 	}
 	if t.summed = t.isTotals(row); t.summed {
 		t.note(row, "is left out as a row of totals")
@@ -84,7 +77,8 @@ func (t *Reader) isTotals(row Row) bool {
 	case t.addsUp(row, label) && (t.rows > 1 || strings.TrimSpace(t.in.text) == ""): // the second row may equal the first by chance
 		return true
 	}
-	t.note(row, "may be a row of totals"+kept)
+	t.Cautious = true
+	t.note(row, "may be a row of totals, and is kept")
 	return false
 }
 

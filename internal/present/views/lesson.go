@@ -13,6 +13,7 @@ import (
 	"fence/internal/display"
 	"fence/internal/label"
 	"fence/internal/present/document"
+	"fence/internal/private"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -46,8 +47,9 @@ func notAsExpected(sentence string) string { return "Not as expected: " + senten
 func LessonGiven(s *lesson.Solution) []string {
 	const manySettings = 6
 	var settings, notes []string
-	for _, part := range s.Given[1:] {
-		switch key, value, _ := strings.Cut(part, ": "); {
+	given := private.Get[*label.Instance](s)
+	for _, setting := range given.Settings {
+		switch key, value := setting[0], setting[1]; {
 		case key == label.AssumedKey:
 			notes = append(notes, "We assume that "+value+".")
 		case key == label.HiddenKey:
@@ -61,7 +63,7 @@ func LessonGiven(s *lesson.Solution) []string {
 			settings = append(settings, key+"="+value)
 		}
 	}
-	instance := "Processes: " + strings.Replace(s.Given[0], " with ", ", ", 1) + "."
+	instance := "Processes: " + strings.Join(slices.Concat(given.Processes, given.Servers), ", ") + "."
 	if settings != nil {
 		instance += " The lesson sets " + textutil.Join(settings, "and") + "."
 	}
