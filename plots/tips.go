@@ -8,6 +8,7 @@ import (
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
+	"fence/internal/arith"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
@@ -36,7 +37,7 @@ const (
 
 // tipNumber formats a number as plain text. It never rounds the whole part.
 func tipNumber(x float64, digits int) string {
-	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'e', digits-1, 64), 64)
+	rounded := arith.Round(x, digits)
 	if size := math.Abs(x); x != 0 && !(size >= 1e-4 && size < 1e15) {
 		return strings.ReplaceAll(strconv.FormatFloat(rounded, 'g', -1, 64), "-", numfmt.Minus)
 	}

@@ -5,6 +5,8 @@ import (
 	"math"
 	"strconv"
 	"strings"
+
+	"fence/internal/arith"
 )
 
 // reader gives the cells of one column for reading. It is made in one pass over the column and then gives any cell by
@@ -98,7 +100,7 @@ func needsExponent(x float64, decimals int) bool {
 		return size < tiny && x != 0
 	}
 	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'f', decimals, 64), 64)
-	return decimals < 2-exponent(x) && significant(x, 4) != rounded
+	return decimals < 2-exponent(x) && arith.Round(x, 4) != rounded
 }
 
 // hasPoint reports whether a cell is a plain decimal fraction. Those with an exponent, an infinity or nothing in a

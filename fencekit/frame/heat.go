@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/internal/arith"
 	"fence/internal/display"
 	"fence/internal/sliceutil"
 )
@@ -351,7 +352,7 @@ func (c Column) figures() []string {
 	for i := range out {
 		out[i] = c.Text(i)
 		if v, ok := c.data.([]time.Duration); ok && !c.Missing(i) {
-			out[i] = time.Duration(significant(float64(v[i]), 3)).String()
+			out[i] = time.Duration(arith.Round(float64(v[i]), 3)).String()
 		}
 	}
 	return out

@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"fence/internal/arith"
 )
 
 // glyphs are the signs that a heat map is drawn with.
@@ -78,7 +80,7 @@ func shadeSteps(low, high float64, parts int, log bool) (ends []float64, digits 
 		last, rising := low, true
 		for k, x := range exact {
 			if out[k] = x; k < parts-1 {
-				out[k] = significant(x, digits)
+				out[k] = arith.Round(x, digits)
 			}
 			rising = rising && out[k] > last
 			last = out[k]
@@ -88,15 +90,6 @@ func shadeSteps(low, high float64, parts int, log bool) (ends []float64, digits 
 		}
 	}
 	return exact, digits
-}
-
-// significant rounds to some significant digits.
-func significant(x float64, digits int) float64 {
-	out, err := strconv.ParseFloat(strconv.FormatFloat(x, 'g', digits, 64), 64)
-	if err != nil {
-		return x // the largest floats round to infinity
-	}
-	return out
 }
 
 // level is the number of a value's shade: 0 for 0.
@@ -156,7 +149,7 @@ func (m *heatmap) key(l *heatLayout) []string {
 // outward rounds an end of the scale to some digits so that what it bounds stays within: the upper end up, the lower one
 // down.
 func outward(x float64, digits int, up bool) float64 {
-	r := significant(x, digits)
+	r := arith.Round(x, digits)
 	if up && r >= x || !up && r <= x {
 		return r
 	}
@@ -164,7 +157,7 @@ func outward(x float64, digits int, up bool) float64 {
 	if !up {
 		step = -step
 	}
-	return significant(r+step, digits)
+	return arith.Round(r+step, digits)
 }
 
 // bound writes an end of a step in the kind of the values.
@@ -177,7 +170,7 @@ func (m *heatmap) bound(x float64) string {
 	case []float64:
 		switch b := m.scale.bounds; {
 		case len(b) == 1: // the one value that there is
-			return exactFloat(significant(x, m.scale.digits))
+			return exactFloat(arith.Round(x, m.scale.digits))
 		case len(b) > 1 && (x == m.scale.low || x == b[len(b)-1]):
 			return exactFloat(outward(x, m.scale.digits, x != m.scale.low))
 		}

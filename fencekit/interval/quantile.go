@@ -2,8 +2,9 @@ package interval
 
 import (
 	"math"
-	"strconv"
 	"sync/atomic"
+
+	"fence/internal/arith"
 )
 
 // Normal returns how many standard deviations a normal variable stays within with probability level, such as 1.959963985
@@ -159,10 +160,4 @@ func gammaRatio(a float64) float64 {
 
 // round10 rounds to ten significant digits. Platforms differ in the last bit of logarithms and the like, which no
 // table should show.
-func round10(x float64) float64 {
-	r, err := strconv.ParseFloat(strconv.FormatFloat(x, 'e', 9, 64), 64)
-	if err != nil {
-		panic("interval: round: strconv does not read what it wrote: " + err.Error())
-	}
-	return r
-}
+func round10(x float64) float64 { return arith.Round(x, 10) }

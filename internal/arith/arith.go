@@ -35,7 +35,10 @@ func One[N int | int64 | uint64](b bool) N {
 
 // Round rounds a number to a number of significant digits.
 func Round(x float64, digits int) float64 {
-	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'e', digits-1, 64), 64) // it was just formatted
+	rounded, err := strconv.ParseFloat(strconv.FormatFloat(x, 'e', digits-1, 64), 64)
+	if err != nil {
+		return x // the largest floats round to infinity
+	}
 	return rounded
 }
 

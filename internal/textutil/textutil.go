@@ -10,6 +10,8 @@ import (
 	"time"
 	"unicode"
 	"unicode/utf8"
+
+	"fence/internal/arith"
 )
 
 // Join joins items with commas and a final conjunction: "a, b and c".
@@ -109,8 +111,7 @@ func ThreeDigits(x float64) string {
 	if math.Abs(x) >= 100 {
 		return strconv.FormatFloat(x, 'f', 0, 64)
 	}
-	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'g', 3, 64), 64)
-	return strconv.FormatFloat(rounded, 'f', -1, 64)
+	return strconv.FormatFloat(arith.Round(x, 3), 'f', -1, 64)
 }
 
 // Percent formats a fraction as a percentage without trailing zeros: "95 %", "99.9 %".

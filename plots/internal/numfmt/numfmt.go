@@ -30,7 +30,7 @@ func Significant(x float64, digits int) string {
 	}
 	digits = max(digits, rowinfo.NinesDigits(x))
 	_, exact, _ := strings.Cut(strconv.FormatFloat(size, 'f', -1, 64), ".")
-	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(size, 'e', digits-1, 64), 64) // 9.996 has the digits of 10
+	rounded := arith.Round(size, digits) // 9.996 has the digits of 10
 	return Fixed(x, min(len(exact), max(0, digits-1-int(math.Floor(math.Log10(rounded)+1e-9)))))
 }
 
