@@ -17,6 +17,7 @@ import (
 	"fence/internal/input/textfile"
 	"fence/internal/input/timestamp"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 var needed = []string{"time", "actor", "event"}
@@ -300,13 +301,8 @@ func names(columns []*column) string {
 
 // quoted lists the first few of a user's names.
 func quoted(all []string) string {
-	const most = 20
-	names := sliceutil.Map(all[:min(len(all), most)],
-		func(name string) string { return strconv.Quote(textfile.Clip(name)) })
-	if len(all) > most {
-		names = append(names, "…")
-	}
-	return cmp.Or(strings.Join(names, ", "), "none")
+	names := sliceutil.Map(all, func(name string) string { return strconv.Quote(textfile.Clip(name)) })
+	return cmp.Or(textutil.Few(names, 20, ""), "none")
 }
 
 // remarkOnNames tells of columns and words that the options may have missed.

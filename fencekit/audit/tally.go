@@ -143,16 +143,7 @@ func fieldError(e trace.Event, key, what string) error {
 }
 
 // listed writes a few names as a list: a, b and c; of many the first ones and how many more there are.
-func listed(names []string) string {
-	const most = 5
-	switch n := len(names); {
-	case n == 0:
-		return "nothing"
-	case n > most:
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), n-most)
-	}
-	return textutil.Join(names, "and")
-}
+func listed(names []string) string { return cmp.Or(textutil.Few(names, 5, "and"), "nothing") }
 
 // firstOf returns the first of the fields that an event has, or "".
 func firstOf(e trace.Event, keys ...string) string {

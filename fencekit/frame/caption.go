@@ -85,7 +85,7 @@ func (f Frame) scope(note Note, hasOther bool) string {
 	results := sliceutil.Where(f.cols, func(c Column) bool { return c.role.isStatistic() && !c.role.Limit })
 	own := Frame{cols: sliceutil.Where(results, func(c Column) bool { return has[c.notes] })}.Columns()
 	if hasOther && len(own) > 0 && len(own) < len(results) {
-		return " (for " + firstNames(own, 3) + ")"
+		return " (for " + textutil.Few(own, 3, "") + ")"
 	}
 	return ""
 }

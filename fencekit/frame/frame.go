@@ -4,10 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"fence/internal/input/table"
 	"fence/internal/private"
+	"fence/internal/textutil"
 	"fence/internal/usererr"
 )
 
@@ -371,15 +371,7 @@ func (f Frame) noColumn(name string) error {
 	if len(f.cols) == 0 {
 		return fmt.Errorf("no column %q: the frame has no columns", name)
 	}
-	return fmt.Errorf("no column %q%s; the columns are %s", name, f.near(name), firstNames(f.Columns(), 50))
-}
-
-// firstNames lists at most so many names, and counts the rest.
-func firstNames(names []string, most int) string {
-	if more := len(names) - most; more > 0 {
-		return strings.Join(names[:most], ", ") + " and " + Grouped(int64(more)) + " more"
-	}
-	return strings.Join(names, ", ")
+	return fmt.Errorf("no column %q%s; the columns are %s", name, f.near(name), textutil.Few(f.Columns(), 50, ""))
 }
 
 // near names the column that a name may have been meant for.

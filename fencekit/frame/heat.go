@@ -13,6 +13,7 @@ import (
 	"fence/internal/arith"
 	"fence/internal/display"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // Heat holds the options of [Frame.Heat]. Across, Down and Value are required.
@@ -164,10 +165,8 @@ func (f Frame) apart(keys []Column, i, j int, value string) string {
 		return "; no other column tells them apart"
 	case facet != "":
 		return fmt.Sprintf("; the facet %q would tell all rows apart", facet)
-	case len(differ) > 5:
-		differ = append(differ[:4], fmt.Sprintf("%d more", len(differ)-4))
 	}
-	return "; they differ in " + strings.Join(differ, ", ")
+	return "; they differ in " + textutil.Few(differ, 4, "")
 }
 
 // axisOf numbers the rows by one column.

@@ -146,14 +146,8 @@ func columnsOf(entries []string) (c envelope.Columns, err error) {
 
 // listColumns quotes the first few names of columns.
 func listColumns(names []string) string {
-	const most = 12
-	quoted := sliceutil.Map(names[:min(len(names), most)], func(name string) string {
-		return strconv.Quote(textfile.Clip(name))
-	})
-	if len(names) > most {
-		quoted = append(quoted, "more")
-	}
-	return textutil.Join(quoted, "and")
+	quoted := sliceutil.Map(names, func(name string) string { return strconv.Quote(textfile.Clip(name)) })
+	return textutil.Few(quoted, 12, "and")
 }
 
 // IsText reports whether the beginning of a file looks like the log of some program: many of its lines have a time, or

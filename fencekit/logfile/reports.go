@@ -17,7 +17,6 @@ import (
 	"fence/internal/input/timestamp"
 	"fence/internal/signature"
 	"fence/internal/sliceutil"
-	"fence/internal/textutil"
 )
 
 // A report of Fence quotes the lines of the logs that it is about, so an audit would take it for the log of one more
@@ -187,12 +186,4 @@ func readEnds(name string) (head, tail []byte, size int64) {
 	}
 	tail, _ = io.ReadAll(io.NewSectionReader(file, max(0, info.Size()-reportTail), reportTail))
 	return head, tail, info.Size()
-}
-
-// fewNames lists some files, and counts the rest.
-func fewNames(names []string) string {
-	if len(names) > 5 {
-		names = append(names[:4:4], textutil.Count(len(names)-4, "more file"))
-	}
-	return textutil.Join(names, "and")
 }

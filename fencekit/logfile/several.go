@@ -20,6 +20,7 @@ import (
 	"fence/internal/input/infile"
 	"fence/internal/input/textfile"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // mostFiles is how many files a log may come in.
@@ -42,7 +43,7 @@ func (o Options) ReadAll(names ...string) (*trace.Log, error) {
 	}
 	if files == nil {
 		return nil, fmt.Errorf("%s: found no logs, only Fence's own reports: %s", strings.Join(names, ", "),
-			fewNames(shortNames(reports)))
+			textutil.Few(shortNames(reports), 4, "and"))
 	}
 	g := gathering{Options: o, named: names}
 	if g.reader, err = o.leaders(); err != nil {
@@ -58,7 +59,8 @@ func (o Options) ReadAll(names ...string) (*trace.Log, error) {
 	}
 	l, err := g.log()
 	if err == nil && reports != nil {
-		l.Header.Remarks = append(l.Header.Remarks, "skipped as Fence's own output: "+fewNames(shortNames(reports)))
+		l.Header.Remarks = append(l.Header.Remarks,
+			"skipped as Fence's own output: "+textutil.Few(shortNames(reports), 4, "and"))
 	}
 	return l, err
 }
@@ -215,7 +217,8 @@ func (g *gathering) readTables() (*trace.Log, error) {
 	if g.withPauses == nil {
 		return l, err
 	}
-	unused := "the pauses in " + fewNames(g.withPauses) + " are not used with --map or --words; to see whether one " +
+	unused := "the pauses in " + textutil.Few(g.withPauses, 4, "and") +
+		" are not used with --map or --words; to see whether one " +
 		"caused a lost lease, audit the same files with --patterns instead (docs/reference/file-formats.md)"
 	if err != nil {
 		return nil, fmt.Errorf("%w\n%s", err, unused)
@@ -292,12 +295,12 @@ func (g *gathering) remarkOnSkipped(h *trace.Header) {
 	isTable := func(name string) bool { return slices.Contains(g.lockTables, name) }
 	tables := sliceutil.Where(g.skipped, isTable)
 	if g.elected == "" || len(tables) == 0 {
-		h.Remarks = append(h.Remarks, lacking+fewNames(g.skipped))
+		h.Remarks = append(h.Remarks, lacking+textutil.Few(g.skipped, 4, "and"))
 		return
 	}
-	remark := notTogether + ", so audit " + fewNames(tables) + " separately"
+	remark := notTogether + ", so audit " + textutil.Few(tables, 4, "and") + " separately"
 	if others := slices.DeleteFunc(slices.Clone(g.skipped), isTable); len(others) > 0 {
-		remark += "; " + lacking + fewNames(others)
+		remark += "; " + lacking + textutil.Few(others, 4, "and")
 	}
 	h.Remarks = append(h.Remarks, remark)
 }

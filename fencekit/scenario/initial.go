@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"fence/fencekit/trace"
+	"fence/internal/textutil"
 )
 
 // maxInitial is the largest initial value of a logical clock.
@@ -43,7 +44,8 @@ func (s *Scenario) checkInitialVectors(r *reader) {
 		case threaded:
 			r.bad(n.line, "vector", "cannot be given in a scenario with threads; must be left out")
 		case len(n.vector) != len(s.nodes):
-			r.bad(n.line, "vector", "%v must have a component for each process: %s", n.vector, short(s.Nodes()))
+			r.bad(n.line, "vector", "%v must have a component for each process: %s", n.vector,
+				textutil.Few(s.Nodes(), mostListed, ""))
 		}
 	}
 }

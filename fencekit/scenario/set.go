@@ -53,15 +53,7 @@ func settingHint(kind string, names []string, settings string) string {
 	if len(names) == 0 {
 		return ""
 	}
-	return ". For " + kind + " (" + short(names) + "), set " + settings
-}
-
-// short lists the first of some names.
-func short(names []string) string {
-	if len(names) > mostListed {
-		return joined(names[:mostListed]) + ", …"
-	}
-	return joined(names)
+	return ". For " + kind + " (" + textutil.Few(names, mostListed, "") + "), set " + settings
 }
 
 // under returns the value of a key of a mapping, or nil.

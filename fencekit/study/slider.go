@@ -128,13 +128,8 @@ func (s sliderColumn) find(text string) (string, error) {
 			return sweepspec.Typed(c, rows[0]), nil
 		}
 	}
-	const most = 20
-	values := s.values
-	if len(values) > most {
-		values = append(values[:most:most], fmt.Sprintf("%d more", len(values)-most))
-	}
 	return "", fmt.Errorf("no row has %s = %q; the slider's values are %s", s.label(), text,
-		textutil.Join(values, "and"))
+		textutil.Few(s.values, 20, "and"))
 }
 
 // charts returns the figure itself, or the charts in all its panels.

@@ -3,11 +3,11 @@ package expr
 import (
 	"errors"
 	"iter"
-	"slices"
 	"strconv"
 	"strings"
 
 	"fence/internal/input/duration"
+	"fence/internal/sliceutil"
 )
 
 // arguments yields the start and end of each part of text that may be an expression: the whole text, or the weights
@@ -112,13 +112,9 @@ func hasGrouping(text string) bool {
 // Names returns the names that t uses, each once.
 func (t Template) Names() (names []string) {
 	for _, e := range t.exprs {
-		for _, name := range e.names {
-			if !slices.Contains(names, name) {
-				names = append(names, name)
-			}
-		}
+		names = append(names, e.names...)
 	}
-	return names
+	return sliceutil.Distinct(names)
 }
 
 // Expand returns the text with each expression replaced by its value.

@@ -3,6 +3,8 @@
 // one.
 package faultsource
 
+import "fence/internal/sliceutil"
+
 // A Source describes one source of faults.
 type Source struct {
 	// Bit is the value of the source's constant in package lease, which imports this package.
@@ -43,13 +45,7 @@ var All = []Source{
 }
 
 // Names returns the names of all sources.
-func Names() []string {
-	names := make([]string, len(All))
-	for i, s := range All {
-		names[i] = s.Name
-	}
-	return names
-}
+func Names() []string { return sliceutil.Map(All, func(s Source) string { return s.Name }) }
 
 // Bits returns the set of all sources.
 func Bits() (set uint8) {

@@ -57,7 +57,7 @@ func checkPhrases(p *pkg) (findings []string) {
 	return findings
 }
 
-// maySplitSentences lists the files that split text which users write: their captions, and their patterns' explanations.
+// maySplitSentences lists the files that split text which users write: captions, and explanations of patterns.
 var maySplitSentences = []string{"plots/panels.go", "fencekit/leaders/evidence.go", "fencekit/leaders/stalls.go"}
 
 // checkSentenceSplits finds searches for the end of a sentence. They lose a part of a text when it gains a sentence or

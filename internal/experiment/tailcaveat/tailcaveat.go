@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/evidence"
+	"fence/internal/sliceutil"
 )
 
 // The values of a _basis column for an event that cannot happen.
@@ -39,14 +40,7 @@ func IsUnreached(basis string) bool {
 // does.
 func Caveat(subject string, params ...*lease.Params) string {
 	text := subject + " only if your pause and delay distributions have accurate tails."
-	var notes []string
-	for _, p := range params {
-		for _, note := range Notes(p) {
-			if !slices.Contains(notes, note) {
-				notes = append(notes, note)
-			}
-		}
-	}
+	notes := sliceutil.Distinct(slices.Concat(sliceutil.Map(params, Notes)...))
 	if notes == nil {
 		return text
 	}
@@ -69,12 +63,10 @@ func Notes(p *lease.Params) (notes []string) {
 func Recorded(params ...*lease.Params) (nouns []string) {
 	for _, p := range params {
 		for _, r := range recordingsOf(p) {
-			if !slices.Contains(nouns, r.noun+"s") {
-				nouns = append(nouns, r.noun+"s")
-			}
+			nouns = append(nouns, r.noun+"s")
 		}
 	}
-	return nouns
+	return sliceutil.Distinct(nouns)
 }
 
 // A usedRecording is a recording of a fault that can cause damage.

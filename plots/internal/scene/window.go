@@ -3,7 +3,6 @@ package scene
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"math"
 	"slices"
 	"sort"
@@ -14,6 +13,7 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 	"fence/plots/internal/numfmt"
 )
 
@@ -132,13 +132,7 @@ func (o *Options) unknown() (errs []error) {
 }
 
 // ListNames joins names with commas. It shortens a long list, and counts the names that it leaves out.
-func ListNames(names []string) string {
-	const most = 20
-	if len(names) > most {
-		return strings.Join(names[:most], ", ") + fmt.Sprintf(" and %d more", len(names)-most)
-	}
-	return strings.Join(names, ", ")
-}
+func ListNames(names []string) string { return textutil.Few(names, 20, "") }
 
 // limit finds the events of the window, and ends it with the last one that may be drawn.
 func (o *Options) limit(w *Window) {

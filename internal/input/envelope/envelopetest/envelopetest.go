@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"fence/internal/sliceutil"
 )
 
 // An Entry is one line of a program, with the host that wrote it and the time at which it was collected.
@@ -113,24 +115,25 @@ func documents() []Format {
 	}
 	return []Format{
 		format("cloudwatch-json", func(all []Entry) any {
-			return object{"events": each(all, func(e Entry) any {
+			return object{"events": sliceutil.Map(all, func(e Entry) any {
 				return object{"logStreamName": e.Host, "timestamp": e.Time.UnixMilli(), "message": e.Text}
 			})}
 		}),
 		format("insights-json", func(all []Entry) any {
-			return object{"results": each(newestFirst(all), func(e Entry) any {
+			return object{"results": sliceutil.Map(newestFirst(all), func(e Entry) any {
 				return []object{{"field": "@timestamp", "value": e.at("2006-01-02 15:04:05.000")},
 					{"field": "@message", "value": e.Text}, {"field": "@logStream", "value": e.Host}}
 			})}
 		}),
 		format("gcp-json", func(all []Entry) any {
-			return each(newestFirst(all), func(e Entry) any {
+			return sliceutil.Map(newestFirst(all), func(e Entry) any {
 				return object{"insertId": e.nanos(), "textPayload": e.Text, "timestamp": e.at(micro),
 					"resource": object{"type": "k8s_container", "labels": object{"pod_name": e.Host}}}
 			})
 		}),
 		format("elasticsearch", func(all []Entry) any {
-			hits := each(newestFirst(all), func(e Entry) any { return object{"_index": "a", "_source": filebeat(e)} })
+			hit := func(e Entry) any { return object{"_index": "a", "_source": filebeat(e)} }
+			hits := sliceutil.Map(newestFirst(all), hit)
 			return object{"took": 3, "_shards": object{"total": 1}, "hits": object{"hits": hits}}
 		}),
 		format("loki", func(all []Entry) any {
@@ -142,12 +145,12 @@ func documents() []Format {
 
 func loki(all []Entry) any {
 	return object{"stream": object{"k8s_pod_name": all[0].Host, "k8s_container_name": "app"},
-		"values": each(newestFirst(all), func(e Entry) any { return []string{e.nanos(), e.Text} })}
+		"values": sliceutil.Map(newestFirst(all), func(e Entry) any { return []string{e.nanos(), e.Text} })}
 }
 
 func otlp(all []Entry) any {
 	pod := object{"key": "k8s.pod.name", "value": object{"stringValue": all[0].Host}}
-	records := each(all, func(e Entry) any {
+	records := sliceutil.Map(all, func(e Entry) any {
 		return object{"timeUnixNano": e.nanos(), "body": object{"stringValue": e.Text}}
 	})
 	return object{"resource": object{"attributes": []any{pod}}, "scopeLogs": []any{object{"logRecords": records}}}
@@ -157,7 +160,7 @@ func tables() []Format {
 	format := func(name, header string, row func(Entry) []string) Format {
 		return Format{name, ".csv", true, func(all []Entry) string {
 			var b strings.Builder
-			rows := append([][]string{strings.Split(header, ",")}, each(newestFirst(all), row)...)
+			rows := append([][]string{strings.Split(header, ",")}, sliceutil.Map(newestFirst(all), row)...)
 			_ = csv.NewWriter(&b).WriteAll(rows) // a Builder does not fail
 			return b.String()
 		}}
@@ -190,17 +193,9 @@ func tables() []Format {
 	}
 }
 
-func each[T any](all []Entry, convert func(Entry) T) []T {
-	converted := make([]T, len(all))
-	for i, e := range all {
-		converted[i] = convert(e)
-	}
-	return converted
-}
-
 func eachLine(write func(Entry) string) func([]Entry) string {
 	return func(all []Entry) string {
-		return strings.Join(each(all, func(e Entry) string { return write(e) + "\n" }), "")
+		return strings.Join(sliceutil.Map(all, func(e Entry) string { return write(e) + "\n" }), "")
 	}
 }
 
