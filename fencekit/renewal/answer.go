@@ -5,12 +5,10 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"fence/internal/lockspec"
 	"fence/internal/ratetext"
-	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
 
@@ -226,9 +224,7 @@ func (l *Lease) extension() string {
 }
 
 // paragraph joins the sentences that are not empty.
-func paragraph(sentences ...string) string {
-	return strings.Join(sliceutil.Where(sentences, func(s string) bool { return s != "" }), " ")
-}
+func paragraph(sentences ...string) string { return textutil.Paragraph(sentences...) }
 
 // unproven says what the proposed settings survive, and why that does not show that they meet the target.
 func (a *Advice) unproven() string {
