@@ -206,7 +206,7 @@ func TestKnownCaveatsAppearOnceInEveryFormat(t *testing.T) {
 			}
 			t.Run(c.line+"/"+form, func(t *testing.T) {
 				text := saveQuietly(t, c.line, form)
-				isVerdict := cmd.Name() == "audit" // a report gives the reason in its answer, and again with each verdict
+				isVerdict := cmd.Name() == "audit" // its reason is in the answer, and again in the list of verdicts
 				if n := strings.Count(text, c.phrase); n == 0 || n > 1 && !isVerdict {
 					t.Errorf("%q appears %d times, want once:\n%s", c.phrase, n, text)
 				}

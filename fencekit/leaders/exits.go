@@ -67,6 +67,13 @@ func (q inquiry) exitsLate() bool {
 // showsReleaseOnCancel reports whether the holder seems to have tried to release the lease after its loss.
 func (q inquiry) showsReleaseOnCancel() bool {
 	p := q.program()
+	if p.isClientGo() && p.FailedRelease == "" { // logs that were stored up to 0.6.0 lack the phrase
+		for _, patterns := range builtIn() {
+			if patterns.Name == p.Name {
+				p.FailedRelease = patterns.FailedRelease
+			}
+		}
+	}
 	isRelease := func(e trace.Event) bool { return strings.Contains(e.First("said"), p.FailedRelease) }
 	return p.isClientGo() && q.exitsLate() || p.Preset == defaultPreset && p.FailedRelease != "" &&
 		slices.ContainsFunc(q.between(q.a, q.a.lostAt(), q.a.To+q.lease), isRelease)

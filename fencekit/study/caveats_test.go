@@ -37,12 +37,14 @@ func TestLeasesWithTheDefaultWorkHaveACaveat(t *testing.T) {
 		}
 	}
 	curve := func(lease string) Figure { return sweep(lease, "margin=0s,1s").Plot("margin", y) }
-	for _, f := range []Figure{curve("lease=3s").Overlay("long", curve("lease=10s")), Row(curve("lease=3s"), curve("lease=10s"))} {
+	a, b := curve("lease=3s"), curve("lease=10s")
+	for _, f := range []Figure{a.Overlay("long", b), Row(a, b)} {
 		wantAll(t, "the caption", f.Figure().Caption, "work grows with the lease")
 	}
 }
 
 func TestACaveatStaysWithItsRowsAndColumns(t *testing.T) {
+	const hourly, yearly = "work_destroyed_per_hour", "work_destroyed_per_year"
 	margins := Sweep("margin=1s,6s", "trials=20")
 	for name, c := range map[string]struct {
 		table        Table
@@ -52,17 +54,17 @@ func TestACaveatStaysWithItsRowsAndColumns(t *testing.T) {
 		"the wide margin":      {margins.Where("margin", "6s"), "margin", "abort_pct", true},
 		"the narrow margin":    {margins.Where("margin", "1s"), "margin", "abort_pct", false},
 		"without the check":    {margins.Where("posture", "fencing"), "margin", "abort_pct", false},
-		"a default rate":       {margins, evidence.Horizon, "work_destroyed_per_hour", true},
-		"a derived rate":       {margins.Select("work_destroyed_per_year"), evidence.Horizon, "work_destroyed_per_year", true},
+		"a default rate":       {margins, evidence.Horizon, hourly, true},
+		"a derived rate":       {margins.Select(yearly), evidence.Horizon, yearly, true},
 		"a count of the essay": {margins, evidence.Horizon, "work_destroyed", false},
-		"an exact zero":        {margins.Where("posture", "fencing"), evidence.Horizon, "work_destroyed_per_hour", false},
+		"an exact zero":        {margins.Where("posture", "fencing"), evidence.Horizon, hourly, false},
 	} {
 		if got := hasCaveat(c.table, c.kind, c.column); got != c.want {
 			t.Errorf("%s: got %v, want %v", name, got, c.want)
 		}
 	}
 	steps := Sweep("step-every=exp(18s),1h", "trials=20")
-	for value, want := range map[string]bool{"exp(18s)": false, "1h0m0s": true} {
+	for value, want := range map[string]bool{"exp(18s)": false, "1h": true} {
 		if got := hasCaveat(steps.Where("step-every", value), evidence.Warning, "work_destroyed"); got != want {
 			t.Errorf("step-every=%s: got %v, want %v", value, got, want)
 		}
@@ -84,7 +86,8 @@ func TestOnlyOverlapsWithoutAPauseAreACaveat(t *testing.T) {
 		table := SweepFamily(&locks.Family, append(c.words, "algorithm=consul", "lease=20s", "lock-delay=0s", "lead=5m",
 			"write-every=0s", "runs=3")...)
 		rules := evidence.Texts(table.f.Notes(), evidence.Rule)
-		isRemark := slices.ContainsFunc(table.notes(evidence.Assumption), func(n frame.Note) bool { return !n.InCaption })
+		isForScreens := func(n frame.Note) bool { return !n.InCaption }
+		isRemark := slices.ContainsFunc(table.notes(evidence.Assumption), isForScreens)
 		if got := slices.Contains(rules, locks.Exclusion); got != c.caveat || isRemark != c.isRemark {
 			t.Errorf("%s: got a caveat %v and a remark %v, want %v and %v", name, got, isRemark, c.caveat, c.isRemark)
 		}

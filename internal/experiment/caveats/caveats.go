@@ -128,7 +128,8 @@ func bounds(f frame.Frame, columns []frame.Column) []evidence.Caveat {
 		}
 	}
 	return sliceutil.Map(sliceutil.Distinct(reasons), func(reason string) evidence.Caveat {
-		return evidence.Caveat{Kind: evidence.High, Fact: "the true " +
-			textutil.Join(sliceutil.Distinct(labels[reason]), "and") + " may be far from the values shown, because " + reason}
+		names := textutil.Join(sliceutil.Distinct(labels[reason]), "and")
+		return evidence.Caveat{Kind: evidence.High,
+			Fact: "the true " + names + " may be far from the values shown, because " + reason}
 	})
 }
