@@ -79,7 +79,7 @@ func TestOnlyOverlapsWithoutAPauseAreACaveat(t *testing.T) {
 	}{
 		"no fault":                   {nil, false, false},
 		"long pauses":                {[]string{"pause-every=exp(1m)", "pause=25s"}, false, true},
-		"a scripted pause":           {[]string{"fault=at 30s pause leader 25s"}, false, true},
+		"a scripted pause":           {[]string{"fault=at 30s pause leader for 25s"}, false, true},
 		"a partition":                {[]string{partition}, true, false},
 		"a partition, and brief GCs": {[]string{partition, "pause-every=exp(5s)", "pause=1ms"}, true, false},
 	} {

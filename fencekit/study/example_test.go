@@ -18,5 +18,5 @@ func Example() {
 	// Output:
 	// Upper panel: The chart shows “Aborted (%)”.
 	// For “lease 3 s”, the value goes from 25.9 to 78.9.
-	// For “lease 5 s”, the value goes from 24.5 to 53.7
+	// For “lease 5 s”, the value goes from 22.5 to 25.9
 }

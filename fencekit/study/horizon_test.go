@@ -91,7 +91,7 @@ func TestACachedSweepKeepsItsNoteAndWarnings(t *testing.T) {
 			t.Errorf("the warnings are %q", got)
 		}
 		short := table.Where("lease", "5s")
-		wantAll(t, "the table", unwrapped(short.String()), "Up to about 8 %", "step-every = 1h")
+		wantAll(t, "the table", unwrapped(short.String()), "Up to about 8 %", "= 1h gives")
 		if got := short.Remarks(); len(got) != 2 || !strings.Contains(got[1], "end=finish") {
 			t.Errorf("the remarks are %q", got)
 		}

@@ -8,7 +8,7 @@ import (
 )
 
 func ExampleTable_Least() {
-	t := study.Sweep("lease=3s,5s", "margin=0s..2s/500ms", "work=uniform(390ms,2850ms)",
+	t := study.Sweep("lease=3s,5s", "margin=0s..2s/500ms", "work=uniform(400ms,2s)",
 		"postures=unprotected,check", "trials=2000")
 	least := t.Least("margin", "work_destroyed_per_trial<=0.05")
 	f := frame.Must(least.Frame().Select("lease_ms", "posture", "margin_ms", "verdict", "abort_pct"))

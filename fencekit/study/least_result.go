@@ -63,7 +63,7 @@ func (s *search) withNotes(f frame.Frame, answers []leastAnswer, combinations []
 	// A doubt about the measure is also one about the value found.
 	return f.WithNotes(func(i int) (notes []frame.Note) {
 		for _, c := range s.measures() {
-			notes = append(notes, sliceutil.Where(c.Notes(answers[i].row), evidence.IsCaveat)...)
+			notes = append(notes, sliceutil.Where(c.Notes(answers[i].row), evidence.IsOfCaveat)...)
 		}
 		return notes
 	}, s.parameter.Name)

@@ -69,6 +69,9 @@ func IsCaveat(n frame.Note) bool {
 		!slices.Contains([]string{Assumption, Rule, Low, High}, n.Kind)
 }
 
+// IsOfCaveat reports whether a note states a caveat or its remedy.
+func IsOfCaveat(n frame.Note) bool { return IsCaveat(n) || strings.HasPrefix(n.Kind, remedyFor) }
+
 // WithoutCaveats returns the frame without the notes that state a caveat.
 func WithoutCaveats(f frame.Frame) frame.Frame { return f.WithoutNotes(IsCaveat) }
 

@@ -201,9 +201,23 @@ func withRate(f frame.Frame, counter string, to conversion) frame.Frame {
 		f = frame.Must(f.With(frame.Floats(name+end, rate[i]).WithMeta(meta).WithRole(role)))
 	}
 	perTrial, err := f.Column(counter + "_per_trial")
-	return evidence.MarkExact(f, []string{name}, func(row int) bool {
-		return err == nil && evidence.IsExact(perTrial, row)
-	})
+	isExact := func(row int) bool { return err == nil && evidence.IsExact(perTrial, row) }
+	sources := []string{counter + "_per_trial"}
+	if to.suffix == perHour || to.suffix == perYear { // the time of a trial comes from these
+		sources = append(sources, "unlocked_applied"+perHour, "work_destroyed"+perHour)
+	}
+	for _, c := range evidence.Columns(f.WithoutNotes(func(n frame.Note) bool { return !evidence.IsOfCaveat(n) })) {
+		if !slices.Contains(sources, c.Name) {
+			continue
+		}
+		f = f.WithNotes(func(row int) []frame.Note {
+			if isExact(row) {
+				return nil
+			}
+			return c.Notes(row)
+		}, name)
+	}
+	return evidence.MarkExact(f, []string{name}, isExact)
 }
 
 // unitOf returns the unit of a counter, such as "writes". The table itself may no longer have the counter's column.
