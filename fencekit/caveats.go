@@ -94,7 +94,7 @@ func (r *row) caveats() (caveats []evidence.Caveat) {
 	if r.finished != nil && unfinishedIn([]row{*r}).holds > 0 {
 		caveats = append(caveats, unfinishedHolds)
 	}
-	if hasLongStalls(&r.experiment.Params) {
+	if r.sums.Trials > 1 && hasLongStalls(&r.experiment.Params) { // a single run has no rates
 		caveats = append(caveats, longStalls)
 	}
 	return slices.Concat(caveats, endlessHolds([]row{*r}), unreachedCaveats([]row{*r}))

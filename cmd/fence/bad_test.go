@@ -302,23 +302,17 @@ func TestEverythingWrongIsSaidAtOnce(t *testing.T) {
 	}
 }
 
-// A grid of which everything is beyond what is sensible says so three times.
 func TestManyWarningsAreFew(t *testing.T) {
-	r := Fence("grid", "--trials", "1", "--postures", "check", "--vary", "margin=3s..4001ms/1ms", "-f", "csv")
-	lines := strings.Split(strings.TrimSpace(r.Errors), "\n")
-	if r.Code != cli.ExitFine || len(lines) != 4 || lines[3] != "fence: warning: and 999 more like these" ||
-		!strings.HasPrefix(lines[0], "fence: warning: margin 3s is not below") || !strings.HasPrefix(lines[2], "fence: warning: margin 3.002s is") {
-		t.Errorf("got %d and\n%s", r.Code, r.Errors)
-	}
-	// Four are written out, since a line that says that there is one more is no shorter.
-	if r := Fence("grid", "--trials", "1", "--vary", "margin=3s,4s,5s,6s", "-f", "csv"); strings.Count(r.Errors,
-		"warning: margin") != 4 ||
-		strings.Contains(r.Errors, "more") {
-		t.Errorf("four: got\n%s", r.Errors)
-	}
-	if r := Fence("margin", "--trials", "1", "--margins", "3s,4s,5s,6s,7s", "-f", "csv"); !strings.HasSuffix(r.Errors,
-		"warning: and 2 more like these\n") {
-		t.Errorf("margins: got\n%s", r.Errors)
+	for line, want := range map[string]string{
+		"grid --postures check --vary margin=2999ms..4s/1ms": "(1,001 of 1,002 rows)",
+		"grid --vary margin=3s,4s,5s,6s":                     "(check)",
+		"margin --margins 3s,4s,5s,6s,7s":                    "is left\n",
+	} {
+		r := Fence(Words(line + " --trials 1 -f csv")...)
+		if r.Code != cli.ExitFine || strings.Count(r.Errors, "warning: margin") != 1 ||
+			!strings.HasPrefix(r.Errors, "fence: warning: margin 3s is not") || !strings.Contains(r.Errors, want) {
+			t.Errorf("%s: got %d and\n%s", line, r.Code, r.Errors)
+		}
 	}
 }
 
@@ -328,12 +322,12 @@ func TestAMarginAtTheLeaseIsAWarning(t *testing.T) {
 		want int
 	}{
 		{"compare --trials 3 --margin 3s", 1}, {"compare --trials 3 --margin 2999ms", 0},
-		{"margin --trials 3 --margins 0s,3s,4s", 2},
-		{"grid --trials 3 --vary margin=0s,3s", 1}, {"compare --trials 3 --margin 3s --quiet", 0},
+		{"margin --trials 3 --margins 0s,3s,4s", 1},
+		{"grid --trials 3 --vary margin=0s,3s", 1}, {"compare --trials 3 --margin 3s --quiet", 1},
 		{"lanes --margin 5s", 1},
 	} {
 		r := Fence(strings.Fields(c.args)...)
-		if got := strings.Count(r.Errors, "warning: margin"); r.Code != 0 || got != c.want {
+		if got := strings.Count(r.Out+r.Errors, "arning: margin"); r.Code != 0 || got != c.want {
 			t.Errorf("%s: got code %d and %d warnings, want 0 and %d: %s", c.args, r.Code, got, c.want, r.Errors)
 		}
 	}

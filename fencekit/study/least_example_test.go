@@ -8,7 +8,7 @@ import (
 )
 
 func ExampleTable_Least() {
-	t := study.Sweep("lease=3s,5s", "margin=0s..2s/500ms", "work=uniform(400ms,2s)",
+	t := study.Sweep("lease=3s,5s", "margin=0s..2s/500ms", "work=uniform(390ms,2850ms)",
 		"postures=unprotected,check", "trials=2000")
 	least := t.Least("margin", "work_destroyed_per_trial<=0.05")
 	f := frame.Must(least.Frame().Select("lease_ms", "posture", "margin_ms", "verdict", "abort_pct"))
@@ -18,7 +18,7 @@ func ExampleTable_Least() {
 	//     3000  unprotected          -  not reached          -
 	//     3000  check             1500  reached          63.25
 	//     5000  unprotected          -  not reached          -
-	//     5000  check             1000  reached          36.14
+	//     5000  check                -  not reached          -
 }
 
 func ExampleTable_Derive() {

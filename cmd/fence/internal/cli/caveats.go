@@ -49,12 +49,20 @@ func (o *Output) caveats(columns []string) []string {
 		columns = o.result.Shown()
 	}
 	a.caveats = sliceutil.Distinct(append(a.caveats, caveats.Of(o.result, columns)...))
-	if o.form() != "txt" || o.IsFile() {
-		return evidence.Facts(a.caveats)
+	all := a.caveats
+	if o.IsData() || IsPicture(o.format) {
+		return evidence.Facts(all)
 	}
-	defer func() { a.caveats = nil }()
-	return sliceutil.Map(a.caveats, func(c evidence.Caveat) string {
-		return textutil.Sentences("", textutil.Capitalize(c.Fact), c.Remedy) + "."
+	isScreen := o.form() == "txt" && !o.IsFile()
+	if isScreen {
+		a.caveats = nil
+	}
+	// A label comes first, so a fact that begins with the name of a parameter keeps its spelling.
+	return sliceutil.Map(all, func(c evidence.Caveat) string {
+		if isScreen {
+			return textutil.Sentences(c.Fact, c.Remedy) + "."
+		}
+		return c.Fact + "."
 	})
 }
 

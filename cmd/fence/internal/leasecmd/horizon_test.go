@@ -64,14 +64,13 @@ func TestAWrittenScheduleReplaysItsFinishedRun(t *testing.T) {
 }
 
 func TestTheNoteOnTheHorizon(t *testing.T) {
-	const note = "8 % of the unlocked writes are not counted, because each trial stops at a time limit. " +
-		"To count them, add --end finish."
+	const note = "8 % of the unlocked writes are not counted, because each trial stops at a time limit"
 	r := Fence("compare", "--lease", "10s", "--trials", "5")
-	Mentions(t, r.Out, note)
+	Mentions(t, r.Out, note, "--end finish")
 	if r.Errors != "" {
 		t.Errorf("got %s%s", r.Out, r.Errors)
 	}
-	if r := Fence("compare"); strings.Contains(r.Out, "--end") || r.Errors != "" {
+	if r := Fence("compare", "--brief"); strings.Contains(r.Out, "--end") || r.Errors != "" {
 		t.Errorf("the default experiment prints %s%s", r.Out, r.Errors)
 	}
 }

@@ -346,8 +346,8 @@ func (m *model) overruled(p *lease.Params) {
 	if !m.flags.Changed("pause-rate") {
 		from = "set in " + m.file
 	}
-	m.a.Remark("pause-p has no effect: pause-rate = %.4g, %s, overrides it; add --pause-rate 0 to use pause-p",
-		p.PauseRate, from)
+	fact := fmt.Sprintf("pause-p has no effect: pause-rate = %.4g, %s, overrides it", p.PauseRate, from)
+	m.a.Warn(fact + "\nadd --pause-rate 0 to use pause-p")
 }
 
 // inherited says that the parameter file's rate of pauses stays in force for other pauses than the file's. Recordings without a

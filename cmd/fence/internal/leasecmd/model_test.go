@@ -373,7 +373,7 @@ func TestAReplayUnderOtherParametersIsSaid(t *testing.T) {
 func TestAPausePThatARateOverrulesIsSaid(t *testing.T) {
 	t.Chdir(t.TempDir())
 	WriteFile(t, "rate.yaml", "pause-rate: 0.25\n")
-	const none = "fence: pause-p has no effect: pause-rate = 0.25, "
+	const none = "pause-p has no effect: pause-rate = 0.25, "
 	for args, want := range map[string]string{
 		"compare --params rate.yaml --pause-p 0.5":                                  none + "set in rate.yaml",
 		"compare --pause-rate 0.25 --pause-p 0.5":                                   none + "which is also given",
@@ -384,8 +384,10 @@ func TestAPausePThatARateOverrulesIsSaid(t *testing.T) {
 		"compare --pause-p 0.5":                                                     "",
 	} {
 		r := Fence(Words(args + " --trials 2")...)
-		if r.Code != cli.ExitFine || want == "" && r.Errors != "" || !strings.Contains(r.Errors, want) {
-			t.Errorf("%s: got exit code %d and %q, want %q", args, r.Code, r.Errors, want)
+		got := Unwrapped(r.Out + r.Errors)
+		warns := strings.Contains(got, "has no effect")
+		if r.Code != cli.ExitFine || warns != (want != "") || !strings.Contains(got, want) {
+			t.Errorf("%s: got exit code %d and %q, want %q", args, r.Code, got, want)
 		}
 	}
 }

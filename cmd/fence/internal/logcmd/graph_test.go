@@ -11,7 +11,7 @@ func TestGraphNamesWhatItCannotRead(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for event, want := range map[string]string{"waits|lock=x": "perhaps wait", "wait|lock=X": "nobody", "wait|lock=x mode=IX": "may be wrong"} {
 		WriteFile(t, "w.log", "0|A|hold|lock=x\n1|B|"+event+"\n")
-		if r := Fence("graph", "w.log"); r.Code != 0 || !strings.Contains(r.Errors, want) {
+		if r := Fence("graph", "w.log"); r.Code != 0 || !strings.Contains(Unwrapped(r.Out), want) {
 			t.Errorf("%s: got %+v, want %s", event, r, want)
 		}
 	}
