@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/evidence"
+	"fence/internal/experiment/tailcaveat"
 	"fence/internal/signature"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/chart"
@@ -101,7 +102,11 @@ func (o Margin) Figure(f frame.Frame) (*Figure, error) {
 	} else if note := sentences(d.bandNote(), runs); note != "" {
 		fig.notes = []string{note}
 	}
-	fig.notes = append(fig.notes, evidence.Facts(evidence.Caveats(evidence.Without(f, evidence.Horizon)))...)
+	inCaption := f.WithoutNotes(func(n frame.Note) bool { return !n.InCaption })
+	fig.notes = append(fig.notes, evidence.Facts(evidence.Caveats(inCaption))...)
+	if d.weighted && f.Notes() == nil { // a table without notes cannot state its own caveat
+		fig.addCaveats(evidence.Facts(evidence.AsCaveats(tailcaveat.AssumedTails)))
+	}
 	return fig, nil
 }
 

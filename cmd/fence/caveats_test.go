@@ -223,7 +223,7 @@ func TestStudySavesCaveatsOnceInEveryFormat(t *testing.T) {
 		"work grows with the lease": study.Sweep("margin=0s,1s", "lease=3s,10s", "postures=check", "trials=20"),
 		"is not counted":            study.Sweep("margin=0s,1s", "lease=10s", "trials=20"),
 		"two replicas can lead": study.SweepFamily(&locks.Family, "algorithm=kubernetes", "lead=1m", "lease=10s",
-			"deadline=9s", "margin=0s,1s", "runs=2"),
+			"deadline=9s", "check=clock", "margin=0s,1s", "runs=2"),
 	} {
 		measure := "work_destroyed_per_trial"
 		if phrase == "two replicas can lead" {

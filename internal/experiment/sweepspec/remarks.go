@@ -29,7 +29,7 @@ func Idle(a fencekit.Parameter, experiments []fencekit.Experiment, sets []string
 // unchecked is like [Idle], for the parameters that act only through the expiry check.
 func unchecked(a fencekit.Parameter, experiments []fencekit.Experiment) string {
 	onlyForChecks := []string{"margin", "step", "step-every", "drift", "clock"}
-	if !slices.Contains(onlyForChecks, a.Name) || slices.ContainsFunc(experiments, mayCheck) {
+	if !slices.Contains(onlyForChecks, a.Name) || slices.ContainsFunc(experiments, MayCheck) {
 		return ""
 	}
 	return ": no posture checks the lease before a write\nadd a posture that does, such as check"
@@ -43,7 +43,7 @@ func Overridden(experiments []fencekit.Experiment) []string {
 	return []string{"pause-p has no effect: pause-rate overrides it\nset pause-rate=0 to use pause-p"}
 }
 
-// mayCheck reports whether an experiment has a posture with the expiry check, or leaves its postures to a command.
-func mayCheck(e fencekit.Experiment) bool {
+// MayCheck reports whether an experiment has a posture with the expiry check, or leaves its postures to a command.
+func MayCheck(e fencekit.Experiment) bool {
 	return len(e.Postures) == 0 || slices.ContainsFunc(e.Postures, func(p lease.Posture) bool { return p.Check })
 }

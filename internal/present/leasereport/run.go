@@ -13,6 +13,8 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/evidence"
+	"fence/internal/experiment/caveats"
 	"fence/internal/experiment/provenance"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
@@ -154,8 +156,9 @@ func (r *Report) section(ctx context.Context, s *section) error {
 
 // add adds a section with its table.
 func (r *Report) add(name, title, says string, from views.Origin, f frame.Frame, t *document.Table) {
-	t.Caption = f.Caption()
+	t.Caption, t.Caveats = evidence.WithoutCaveats(f).Caption(), evidence.Facts(caveats.Of(f, t.Columns))
 	r.origins = append(r.origins, madeOrigin{Table: name, Origin: from})
+	from.Caveats = evidence.Facts(caveats.Of(f, f.Columns()))
 	if r.tables = append(r.tables, table{name, from, f, *t}); len(r.tables) > 1 {
 		t.Legend = "" // the first table of the page has said it
 	}

@@ -7,6 +7,8 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/evidence"
+	"fence/internal/experiment/caveats"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
 	"fence/plots"
@@ -85,7 +87,12 @@ func leaseMargins(ctx context.Context, e fencekit.Experiment) (frame.Frame, erro
 
 // leaseMarginChart draws what a margin costs, by lease.
 func leaseMarginChart(f frame.Frame) (*plots.Figure, error) {
-	return plots.Heatmap{X: "margin_ms", Y: "lease_ms", Value: "abort_pct", Title: "What a margin costs, by lease"}.Figure(f)
+	chart := plots.Heatmap{X: "margin_ms", Y: "lease_ms", Value: "abort_pct", Title: "What a margin costs, by lease"}
+	figure, err := chart.Figure(evidence.WithoutCaveats(f))
+	if err == nil {
+		evidence.AddToFigure(figure, evidence.Facts(caveats.Of(f, []string{chart.Value})))
+	}
+	return figure, err
 }
 
 func margins(ctx context.Context, e fencekit.Experiment) (frame.Frame, error) {

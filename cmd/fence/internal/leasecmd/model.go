@@ -193,7 +193,11 @@ func (m *model) experiment() (fencekit.Experiment, error) {
 		m.idle([]fencekit.Experiment{e})
 	}
 	if m.out == nil || m.print { // otherwise the cells of the result have these caveats
-		m.a.Warn(e.Params.Warnings()...)
+		p := e.Params
+		if !sweepspec.MayCheck(e) {
+			p.Margin = 0
+		}
+		m.a.Warn(p.Warnings()...)
 	}
 	return e, nil
 }

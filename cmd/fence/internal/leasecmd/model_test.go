@@ -227,7 +227,7 @@ func TestParametersThatDecideNothingAreNamed(t *testing.T) {
 		"sources --drift 500":                                       "", // which the command turns on
 		"failover --failover-every 17s":                             "",
 		"drift --step 2s":                                           "",
-		"compare --drift 500 --quiet":                               "",
+		"compare --drift 500 --quiet":                               "drift has no effect",
 		"grid --trials 2 --vary lease=2s,3s --print-params --quiet": "",
 		"grid --trials 2 --vary lease=2s,3s --print-params":         "--print-params does not write --vary; pass --vary again when you use the file with --params",
 		"compare --print-params":                                    "",
@@ -235,11 +235,11 @@ func TestParametersThatDecideNothingAreNamed(t *testing.T) {
 		if !strings.HasPrefix(args, "lanes") {
 			args += " --trials 2"
 		}
-		if want != "" {
-			want = "fence: " + want + "\n"
-		}
-		if r := Fence(Words(args)...); r.Code != cli.ExitFine || r.Errors != want {
-			t.Errorf("%s: got exit code %d and %q, want %q", args, r.Code, r.Errors, want)
+		r := Fence(Words(args)...)
+		got := Unwrapped(r.Out + r.Errors)
+		isNamed := strings.Contains(got, "has no effect") || strings.Contains(got, "does not write")
+		if r.Code != cli.ExitFine || isNamed != (want != "") || !strings.Contains(got, want) {
+			t.Errorf("%s: got exit code %d and %q, want %q", args, r.Code, got, want)
 		}
 	}
 }
@@ -302,8 +302,7 @@ func TestALaterRecordingOverAParameterFile(t *testing.T) {
 		{"grid --params rate.yaml --vary pause=file(second.csv)", stays},
 		{"compare --params rate.yaml --pause file(second.csv)", "used pause-rate 0.5, pause"},
 		{"compare --params first.yaml --pause file(second.csv) --pause-p 0.1",
-			"fence: pause-p has no effect: pause-rate = 0.05, set in first.yaml, overrides it; " +
-				"add --pause-rate 0 to use pause-p"},
+			"pause-p has no effect: pause-rate = 0.05, set in first.yaml, overrides it. Add --pause-rate 0"},
 		{"compare --params first.yaml --pause file(bare.csv)",
 			"fence: pause-rate = 0.05 still applies: file(bare.csv,pause_ms)"},
 	} {

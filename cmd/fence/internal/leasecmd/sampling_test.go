@@ -74,7 +74,7 @@ func TestRareTablesSayWhatTheyRestOnInEveryFormat(t *testing.T) {
 			if r.Code != cli.ExitFine || strings.Contains(r.Out, "NaN") {
 				t.Errorf("%s -f %s: exit code %d\n%s%s", line, format, r.Code, r.Out, r.Errors)
 			}
-			Mentions(t, strings.ReplaceAll(r.Out, "\n% ", " ")+r.Errors, "only if your pause and delay distributions")
+			Mentions(t, strings.ReplaceAll(r.Out, "\n% ", " ")+r.Errors, "only if the assumed distributions")
 		}
 	}
 }
@@ -260,7 +260,7 @@ func TestInterruptedRareSamplingShowsTheCompletedTrials(t *testing.T) {
 	testenv.Slow(t)
 	for _, line := range []string{"compare", "margin", "grid --vary margin=0s,1s"} {
 		r := Interrupt(t, Words(line+OneLongPause+"--sampling rare")...)
-		Mentions(t, r.Out, "interrupted after", "corrected for this. The rates hold only if", "work destroyed")
+		Mentions(t, r.Out, "interrupted after", "corrected for this.", "rates hold only if", "work destroyed")
 	}
 	r := Interrupt(t, Words("trials --trials 1000000 -f json"+OneLongPause+"--sampling rare")...)
 	if !json.Valid([]byte(r.Out)) {

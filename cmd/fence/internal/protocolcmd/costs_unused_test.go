@@ -1,6 +1,7 @@
 package protocolcmd_test
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 
@@ -13,8 +14,8 @@ func TestSweepsWarnOnceAndOnlyAboutWhatRuns(t *testing.T) {
 	testenv.Slow(t)
 	const costs, grid = "costs locks --algorithms plain -n 2,3 --runs 2 --set renew=3s ", "grid --trials 2 "
 	for args, want := range map[string]string{
-		costs + "--set lose-p=0.1 --set lose-p=0.5":                 "warning: lose-p had no effect: it needs lose",
-		costs + "--set lose-p=0.1 -f svg":                           "warning: lose-p had no effect: it needs lose",
+		costs + "--set lose-p=0.1 --set lose-p=0.5":                 "lose-p had no effect: it needs lose",
+		costs + "--set lose-p=0.1 -f svg":                           "lose-p had no effect: it needs lose",
 		costs + "--set lose-p=0.1 --set lose=none --set lose=renew": "",
 		grid + "--vary pause-rate=1,2 --pause-p 0.3":                "pause-p has no effect",
 		grid + "--vary pause-rate=0,2 --pause-p 0.3":                "",
@@ -23,9 +24,10 @@ func TestSweepsWarnOnceAndOnlyAboutWhatRuns(t *testing.T) {
 		grid + "--vary lease=3s,10s --margin 5s":                    "margin 5s is not below the lease 3s",
 	} {
 		r := Fence(Words(args)...)
-		n := strings.Count(r.Errors, "no effect") + strings.Count(r.Errors, "not below")
-		if r.Code != cli.ExitFine || !strings.Contains(r.Errors, want) || n != min(len(want), 1) {
-			t.Errorf("%s: exit code %d and %q, want %q", args, r.Code, r.Errors, want)
+		got := cmp.Or(r.Errors, Unwrapped(r.Out)) // a picture has its caveats too
+		n := strings.Count(got, "no effect") + strings.Count(got, "not below")
+		if r.Code != cli.ExitFine || !strings.Contains(got, want) || n != min(len(want), 1) {
+			t.Errorf("%s: exit code %d and %q, want %q", args, r.Code, got, want)
 		}
 	}
 }
