@@ -52,12 +52,12 @@ func TestTerminalNamesEachWrittenFileOnce(t *testing.T) {
 	t.Chdir(t.TempDir())
 	show := plainTerminal(t)
 	for line, want := range map[string]string{
-		"compare --trials 2 -o a.svg -o a.csv -o a.md": "a.svg a.csv a.md",
-		"compare --print-params -o p.yaml":             "p.yaml",
-		"run checkout -o a.log":                        "a.log",
-		"player checkout -o a.html":                    "a.html",
-		"run checkout -q -o a.log":                     "",
-		"run checkout -f csv -o /dev/null":             "",
+		"compare --trials 2 --end finish -o a.svg -o a.csv -o a.md": "a.svg a.csv a.md",
+		"compare --print-params -o p.yaml":                          "p.yaml",
+		"run checkout -o a.log":                                     "a.log",
+		"player checkout -o a.html":                                 "a.html",
+		"run checkout -q -o a.log":                                  "",
+		"run checkout -f csv -o /dev/null":                          "",
 	} {
 		if out := show(line); strings.Join(strings.Fields(strings.ReplaceAll(out, "fence: wrote", "")), " ") != want {
 			t.Errorf("%s: got %q, want the files %q", line, out, want)
