@@ -42,7 +42,8 @@ func Control(ctx context.Context, e Experiment) (frame.Frame, error) {
 	if err = e.interrupted(ctx, n, err); err != nil && n == 0 {
 		return frame.Frame{}, err
 	}
-	return evidence.Described(controlFrame(sums, &e, int64(n)), e.caption(err)), err
+	f := evidence.Described(controlFrame(sums, &e, int64(n)), e.caption(err))
+	return e.withCaveats(f, func(i int) setup { return setup{&e, e.Postures[i]} }), err
 }
 
 // control is what one posture's runs add up to.

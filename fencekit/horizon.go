@@ -75,6 +75,7 @@ func (e *Experiment) settle(ctx context.Context, combinations ...*Experiment) er
 	switch {
 	case check.Note != "":
 		caveats = append(caveats, biasCaveats(check.Note)...)
+		check.Note = textutil.Capitalize(check.Note)
 	case check.End == lease.EndCut && e.replay == nil && allPublished(combinations):
 		caveats = append(caveats, publishedBias)
 	}
@@ -146,9 +147,11 @@ func (e *Experiment) checkHorizon(ctx context.Context, combinations []*Experimen
 	case b.decides && canFinish && asked == lease.EndAuto:
 		check.End = lease.EndFinish
 	case !canFinish && (b.decides || asked == lease.EndFinish):
-		caveats = append(caveats, caveatIn(nil, "Parts.Serve does not finish holds. "+b.describe(several), longerRun))
+		caveats = append(caveats, caveatIn(nil, "Parts.Serve does not finish holds, so "+b.describe(several),
+			longerRun))
 	case b.decides:
-		caveats = append(caveats, caveatIn(nil, b.describe(several), "use end = finish or a longer horizon"))
+		caveats = append(caveats, caveatIn(nil, "with end = cut, "+b.describe(several),
+			"use end = finish or a longer horizon"))
 	case e.OnHorizon != nil:
 		b, err = worst.run(ctx, true)
 		if canFinish && b.late > 0.01 {
@@ -202,8 +205,7 @@ func (b bias) describe(several bool) string {
 	} else if several {
 		about = "up to about"
 	}
-	return fmt.Sprintf("%s %.0f %% of the %s are not counted%s", textutil.Capitalize(about), max(0, 100*size), what,
-		where) + timeLimit
+	return fmt.Sprintf("%s %.0f %% of the %s are not counted%s", about, max(0, 100*size), what, where) + timeLimit
 }
 
 // finishedNote is the part of a caption that names the rule [lease.EndFinish].

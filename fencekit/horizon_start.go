@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/evidence"
 )
@@ -68,22 +69,33 @@ func meanTurn(p *lease.Params, limit time.Duration) float64 {
 // faultCaveats warns of failovers and clock steps that a run has too few or too many of. Their intervals start afresh
 // at time 0, so unless they are exponential, a short run does not see their long-run rate.
 func faultCaveats(combinations []*Experiment) (caveats []horizonCaveat) {
-	known := map[processKey]bool{}
-	for _, e := range combinations {
-		for _, process := range faultProcesses(&e.Params) {
-			if known[process.key] {
-				continue
-			}
-			known[process.key] = true
-			every, horizon := process.every, e.Params.Horizon
-			got, want := meanEvents(every, horizon), float64(horizon)/float64(every.Mean())
-			if math.Abs(got-want) <= float64(0.1*want) {
-				continue
-			}
-			fact := fmt.Sprintf("%s gives %.3g %s within the horizon %v, instead of the %.3g of a long run",
-				process.key.setting, got, process.events, horizon, want)
+	known := map[string]bool{}
+	check := func(name, events string, every dist.Dist, horizon time.Duration) {
+		if every.IsExponential() {
+			return
+		}
+		key := fmt.Sprint(name, every, horizon)
+		if known[key] {
+			return
+		}
+		known[key] = true
+		got, want := meanEvents(every, horizon), float64(horizon)/float64(every.Mean())
+		if math.Abs(got-want) > float64(0.1*want) {
+			value := frame.Must(LookupParameter(name)).Get
+			hasFault := func(p *lease.Params) bool { return p.Horizon == horizon && value(p) == every.String() }
+			fact := fmt.Sprintf("%s = %v gives %.3g %s within the horizon %v, instead of the %.3g of a long run",
+				name, every, got, events, horizon, want)
 			remedy := fmt.Sprintf("use exp(%v) or a longer horizon", every.Mean().Round(time.Millisecond))
-			caveats = append(caveats, caveatIn(process.isIn, fact, remedy))
+			caveats = append(caveats, caveatIn(hasFault, fact, remedy))
+		}
+	}
+	for _, e := range combinations {
+		p := &e.Params
+		if p.Failover == lease.Lossy {
+			check("failover-every", "failovers", p.FailoverEvery, p.Horizon)
+		}
+		if p.Sources&lease.Steps != 0 && p.Clock == lease.Wall {
+			check("step-every", "steps per clock", p.StepEvery, p.Horizon)
 		}
 	}
 	for _, c := range []horizonCaveat{
@@ -97,33 +109,6 @@ func faultCaveats(combinations []*Experiment) (caveats []horizonCaveat) {
 		}
 	}
 	return caveats
-}
-
-// A faultProcess is a recurring fault whose intervals are not exponential.
-type faultProcess struct {
-	key    processKey
-	events string
-	every  dist.Dist
-}
-
-type processKey struct {
-	setting string
-	horizon time.Duration
-}
-
-func faultProcesses(p *lease.Params) (all []faultProcess) {
-	add := func(isOn bool, name, events string, every dist.Dist) {
-		if isOn && !every.IsExponential() {
-			all = append(all, faultProcess{processKey{name + " = " + every.String(), p.Horizon}, events, every})
-		}
-	}
-	add(p.Failover == lease.Lossy, "failover-every", "failovers", p.FailoverEvery)
-	add(p.Sources&lease.Steps != 0 && p.Clock == lease.Wall, "step-every", "steps per clock", p.StepEvery)
-	return all
-}
-
-func (f faultProcess) isIn(p *lease.Params) bool {
-	return slices.ContainsFunc(faultProcesses(p), func(other faultProcess) bool { return other.key == f.key })
 }
 
 // losesMostTokens reports whether the token counter hardly grows. A fence then refuses ever more writes.

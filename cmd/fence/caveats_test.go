@@ -26,15 +26,16 @@ var inputFormats = []string{"log", "ndjson", "shiviz", "chrome", "mermaid", "yam
 
 // A caveatRun is a quick use of a command.
 type caveatRun struct {
-	args    string
-	refuses string // the formats that the command has only with other arguments
-	isInput string // further formats that have no place for a sentence
-	isSlow  bool   // short mode tries only one format
+	args      string
+	refuses   string // the formats that the command has only with other arguments
+	isInput   string // further formats that have no place for a sentence
+	isSlow    bool   // short mode tries only one format
+	hasNoWork bool   // with these arguments, --work is not that of the lease model
 }
 
 // caveatRuns has the commands that need arguments, or would be slow without. Any other command runs without arguments.
 var caveatRuns = map[string]caveatRun{
-	"advise":            {args: "--outages 45s", isSlow: true},
+	"advise":            {args: "--outages 45s", isSlow: true, hasNoWork: true},
 	"atomicity nested":  {args: "data/exercises/nested-trip.txt", isSlow: true},
 	"audit":             {args: "data/elections/k8s-clean", isInput: "json"},
 	"causality":         {args: "checkout"},
@@ -52,7 +53,7 @@ var caveatRuns = map[string]caveatRun{
 	"history":           {args: "data/transfers.history"},
 	"lanes":             {args: "--to 10s"},
 	"margin":            {args: "--trials 5"},
-	"player":            {args: "checkout"},
+	"player":            {args: "--seed 7 --trials 1"},
 	"run":               {args: "checkout"},
 	"schedule":          {isInput: "json"},
 	"snapshot cut":      {args: "snapshot/chandy-lamport"},
@@ -152,7 +153,14 @@ func TestEveryCommandSavesACaveatInEveryFormat(t *testing.T) {
 				continue
 			}
 			t.Run(name+"/"+form, func(t *testing.T) {
-				text := saveQuietly(t, name+" "+run.args, form, "the canary has died\nbuy another bird")
+				line, wantOverruns := name+" "+run.args, 0
+				if cmd.Flags().Lookup("work") != nil && !run.hasNoWork { // this caveat comes from the library
+					line, wantOverruns = line+" --work 4s", 1
+				}
+				text := saveQuietly(t, line, form, "the canary has died\nbuy another bird")
+				if n := strings.Count(text, "can overrun the lease"); n != wantOverruns {
+					t.Errorf("the caveat about the work appears %d times, want %d:\n%s", n, wantOverruns, text)
+				}
 				if n := strings.Count(text, "canary has died"); n != 1 || strings.Contains(text, "another bird") {
 					t.Errorf("the fact appears %d times, want once and without its remedy:\n%s", n, text)
 				}
@@ -178,10 +186,8 @@ var knownCaveats = []struct{ line, phrase string }{
 	{"compare --margin 1s --postures unprotected", "margin has no effect"},
 	{"margin --margins 0s,4s", "every check aborts"},
 	{"margin --sampling rare --margins 0s,1s --trials 200", "far into their tails"},
-	{"sources --work 4s", "can overrun the lease"},
-	{"drift --work 4s", "can overrun the lease"},
-	{"trials --work 4s --trials 3", "can overrun the lease"},
-	{"lanes --work 4s --to 10s", "can overrun the lease"},
+	{"control --horizon 10s", "too short to measure"},
+	{"run locks/kubernetes --set outage=1s", "outage had no effect"},
 	{"grid --vary margin=0s,1s --vary clients=2,3 --precision work_destroyed:1%", "precision was not reached"},
 	{"grid --vary margin=1s,6s,7s,8s --vary clients=2,3", "every check aborts"},
 	{"grid --vary lease=3s,10s --vary clients=2,3", "work grows with the lease"},

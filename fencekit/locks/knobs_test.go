@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/experiment/knobcheck"
 )
 
 // Two clients, of which P1 comes first, and some troubles that several rows share.
@@ -141,7 +143,13 @@ func TestWarnings(t *testing.T) {
 		{"etcd", "lead=1m holds=3", "a run with lead ignores it"},
 		{"etcd", "lead=1m pause=1s", "it needs pause-every"},
 	} {
-		got := strings.Join(summary(run(t, c.preset, 0, 1, c.knobs))[3:], "")
+		setting := protocol.Setting{N: 3}
+		for knob := range strings.FieldsSeq(c.knobs) {
+			name, value, _ := strings.Cut(knob, "=")
+			setting = setting.With(name, value)
+		}
+		o := protocol.CostOptions{Algorithms: []string{c.preset}, Settings: []protocol.Setting{setting}, Runs: 1}
+		got := strings.Join(knobcheck.InSweep(t.Context(), &Family, o), "")
 		if !strings.Contains(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("%s: got %q, want %q", c.knobs, got, c.want)
 		}

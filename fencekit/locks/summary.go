@@ -17,7 +17,8 @@ import (
 // totals are the counters that say how much happened, not what went wrong.
 var totals = []string{"grants", "attempts", "sent", "aborted", "refused", "both_held_ms"}
 
-// summary returns the knobs of a run that are not at their defaults, the audit's counters that are not 0, and warnings.
+// summary returns the knobs of a run that are not at their defaults, the audit's counters that are not 0, and what it
+// assumes.
 func summary(l *trace.Log) []string {
 	r, err := audit.Lease(l)
 	if err != nil {
@@ -41,8 +42,7 @@ func summary(l *trace.Log) []string {
 // reviewLog returns the knobs of a run that differ from the defaults, as NAME=VALUE, and the remarks on them.
 func reviewLog(l *trace.Log) (changed, remarks []string) {
 	f := &protocol.Family{Name: familyName, Logs: l.Header.Family, Knobs: knobs(), Algorithms: presets}
-	name, s, _ := f.Logged(l.Header)
-	preset, notFound := f.Algorithm(name)
+	_, s, _ := f.Logged(l.Header)
 	values := maps.Clone(s.Knobs)
 	for _, k := range f.AllKnobs() {
 		if values[k.Name] == k.Default {
@@ -51,13 +51,6 @@ func reviewLog(l *trace.Log) (changed, remarks []string) {
 	}
 	for _, knob := range slices.Sorted(maps.Keys(values)) {
 		changed = append(changed, knob+"="+values[knob])
-		// A log has no expressions, so it does not show whether the clients' own values follow the common one.
-		if notFound != nil || preset.Preset[knob] == values[knob] || len(clientsWithout(knob, s)) == 0 {
-			continue
-		}
-		if why := whyUnused(knob, s, func() *trace.Log { return l }); why != "" {
-			remarks = append(remarks, "warning: "+knob+" had no effect: "+why)
-		}
 	}
 	for _, text := range assumptions(s) {
 		remarks = append(remarks, "note: "+text)

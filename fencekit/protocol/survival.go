@@ -95,14 +95,16 @@ type runFaults struct {
 	endangering, stalling []string
 }
 
-// outwaits reports whether the algorithm stays safe if a node falls silent for good. No process can tell that from
-// a long delay, or from a partition that heals later, and a safety rule that is ever violated is so in finite time.
-func (a *Algorithm) outwaits() bool { return !a.Twin && (!a.Timed || a.Survives.Faults&Partition != 0) }
+// safeUnderSilence reports whether the algorithm stays safe if a node falls silent for good. No process can
+// distinguish that from a long delay or a partition that heals later, and any safety violation occurs in finite time.
+func (a *Algorithm) safeUnderSilence() bool {
+	return !a.Twin && (!a.Timed || a.Survives.Faults&Partition != 0)
+}
 
 // onlyStalls reports whether a kind of fault cannot make the algorithm unsafe. A lost message is one that is delayed
 // for ever, unless the algorithm relies on time, or on later messages not overtaking it.
 func (a *Algorithm) onlyStalls(kind Faults) bool {
-	return a.outwaits() && (kind == Crash || kind&(Loss|Partition) != 0 && !a.Timed && !a.FIFO)
+	return a.safeUnderSilence() && (kind == Crash || kind&(Loss|Partition) != 0 && !a.Timed && !a.FIFO)
 }
 
 func (a *Algorithm) faultsOf(l *trace.Log) (o runFaults) {
@@ -138,12 +140,12 @@ func (a *Algorithm) faultsOf(l *trace.Log) (o runFaults) {
 	}
 	for _, node := range o.down {
 		o.faults |= Crash
-		o.note(a.Survives.spares(node), "a crash of "+node, a.outwaits())
+		o.note(a.Survives.spares(node), "a crash of "+node, a.safeUnderSilence())
 	}
 	for _, kind := range (o.faults &^ a.Survives.Faults).kinds() {
 		o.note(true, kind.String(), a.onlyStalls(kind))
 	}
-	o.note(cuts > 0, "a partition that never heals", a.outwaits())
+	o.note(cuts > 0, "a partition that never heals", a.safeUnderSilence())
 	return o
 }
 

@@ -63,8 +63,8 @@ func TestCaptionsNameAVariedParameterWithoutEffect(t *testing.T) {
 	var s Table
 	warning := logged(func() { s = Sweep("drift=0,300000", "trials=2") })
 	wantAll(t, "the warning", warning, "as in sources=")
-	wantAll(t, "the table", unwrapped(s.String()), "Varying drift had no effect")
-	wantAll(t, "the figure", s.Plot("drift", "abort_pct").Figure().Text(), "drift had no effect", "positive is fast")
+	wantAll(t, "the table", unwrapped(s.String()), "Drift has no effect")
+	wantAll(t, "the figure", s.Plot("drift", "abort_pct").Figure().Text(), "Drift has no effect", "positive is fast")
 	_, remedy, _ := strings.Cut(strings.TrimSpace(warning), "as in ")
 	wantWithout(t, Sweep("drift=0,300000", "trials=2", remedy).String(), "no effect")
 }

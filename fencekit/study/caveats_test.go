@@ -3,6 +3,7 @@ package study
 import (
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"fence/fencekit/frame"
@@ -67,6 +68,15 @@ func TestACaveatStaysWithItsRowsAndColumns(t *testing.T) {
 	for value, want := range map[string]bool{"exp(18s)": false, "1h": true} {
 		if got := hasCaveat(steps.Where("step-every", value), evidence.Warning, "work_destroyed"); got != want {
 			t.Errorf("step-every=%s: got %v, want %v", value, got, want)
+		}
+	}
+}
+
+func TestACaveatWithSeveralValuesSaysSo(t *testing.T) {
+	margins := Sweep("margin=1s,4s,6s", "postures=check", "trials=2")
+	for want, table := range map[bool]Table{true: margins, false: margins.Where("margin", "6s")} {
+		if got := table.caveats("abort_pct"); len(got) != 1 || strings.Contains(got[0].Fact, "likewise") != want {
+			t.Errorf("got %v", got)
 		}
 	}
 }

@@ -87,7 +87,12 @@ func Caveats(f frame.Frame) (caveats []Caveat) {
 			omitted++
 			continue
 		}
-		c := Caveat{Fact: withScope(f, n), Kind: n.Kind, Size: n.Value}
+		fact := n
+		isAlike := func(m frame.Note) bool { return m.Value == n.Value && m.Text != n.Text }
+		if n.Value != 0 && n.Kind != Horizon && slices.ContainsFunc(OfKind(notes, n.Kind), isAlike) {
+			fact.Text += ", and likewise with other values"
+		}
+		c := Caveat{Fact: withScope(f, fact), Kind: n.Kind, Size: n.Value}
 		if remedies := OfKind(notes, remedyFor+n.Text); len(remedies) > 1 {
 			c.Remedy = withScope(f, remedies[0])
 		} else if remedies != nil {

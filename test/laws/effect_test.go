@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -60,11 +61,12 @@ func (c change) isWarnedOf() bool {
 	q := c.to()
 	if !q.isLocks() {
 		g, _ := sweepspec.ReadGrid(q.words(), open)
-		return mentions(g.Remarks, c.name+" has no effect")
+		return mentions(g.Idle, c.name+" has no effect")
 	}
 	o := protocol.CostOptions{Algorithms: []string{q["algorithm"]}, Settings: []protocol.Setting{q.setting()},
 		Runs: q.number("runs"), Seed: q.setting().Seed}
-	return mentions(knobcheck.InSweep(context.Background(), &locks.Family, o).Unused, " "+c.name+" had no effect")
+	isAboutKnob := func(text string) bool { return strings.HasPrefix(text, c.name+" had no effect") }
+	return slices.ContainsFunc(knobcheck.InSweep(context.Background(), &locks.Family, o), isAboutKnob)
 }
 
 // switches returns the values of a knob that may switch another knob off.

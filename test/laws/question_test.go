@@ -139,7 +139,7 @@ func (q question) ask() (a answer, err error) {
 	if err != nil {
 		return a, err
 	}
-	a.warnings = g.Remarks
+	a.warnings = append(g.Remarks, g.Idle...)
 	g.Experiment.OnHorizon = func(c fencekit.HorizonCheck) { a.warnings = append(a.warnings, c.Warnings...) }
 	a.Frame, err = fencekit.GridWith(context.Background(), g.Experiment, g.Options, g.Axes...)
 	return a, err

@@ -9,9 +9,30 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// Idle says why a parameter decides nothing in any of the experiments, or nothing. One that depends on what a command
-// sets by itself is taken to count.
-func Idle(a fencekit.Parameter, experiments []fencekit.Experiment, sets []string) string {
+// Idle returns a caveat for each given parameter that decides nothing in any of the experiments, as the text for
+// [evidence.AsCaveats]. A parameter that depends on one that a command sets by itself is taken to count.
+func Idle(experiments []fencekit.Experiment, given func(string) bool, sets []string) (texts []string) {
+	for _, a := range fencekit.Parameters() {
+		if !given(a.Name) {
+			continue
+		}
+		why := whyIdle(a, experiments, sets)
+		if _, by := a.Idle(&experiments[0].Params); why != "" && by == "sources" {
+			why += "\nenable its fault source, as in sources=pauses+drift"
+		}
+		if why != "" {
+			texts = append(texts, a.Name+" has no effect"+why)
+		}
+	}
+	hasNoRate := func(e fencekit.Experiment) bool { return e.Params.PauseRate == 0 }
+	if given("pause-p") && !slices.ContainsFunc(experiments, hasNoRate) {
+		texts = append(texts, "pause-p has no effect: pause-rate overrides it\nset pause-rate to 0 to use pause-p")
+	}
+	return texts
+}
+
+// whyIdle says why a parameter decides nothing in any of the experiments, or returns "".
+func whyIdle(a fencekit.Parameter, experiments []fencekit.Experiment, sets []string) string {
 	var reasons, deciding []string
 	for i := range experiments {
 		why, by := a.Idle(&experiments[i].Params)
@@ -26,21 +47,13 @@ func Idle(a fencekit.Parameter, experiments []fencekit.Experiment, sets []string
 	return " at any of the values of " + strings.Join(sliceutil.Distinct(deciding), " and ")
 }
 
-// unchecked is like [Idle], for the parameters that act only through the expiry check.
+// unchecked is like whyIdle, for the parameters that act only through the expiry check.
 func unchecked(a fencekit.Parameter, experiments []fencekit.Experiment) string {
 	onlyForChecks := []string{"margin", "step", "step-every", "drift", "clock"}
 	if !slices.Contains(onlyForChecks, a.Name) || slices.ContainsFunc(experiments, MayCheck) {
 		return ""
 	}
 	return ": no posture checks the lease before a write\nadd a posture that does, such as check"
-}
-
-// Overridden returns a remark that pause-p has no effect if all experiments have a pause rate, and otherwise nothing.
-func Overridden(experiments []fencekit.Experiment) []string {
-	if slices.ContainsFunc(experiments, func(e fencekit.Experiment) bool { return e.Params.PauseRate == 0 }) {
-		return nil
-	}
-	return []string{"pause-p has no effect: pause-rate overrides it\nset pause-rate=0 to use pause-p"}
 }
 
 // MayCheck reports whether an experiment has a posture with the expiry check, or leaves its postures to a command.

@@ -47,7 +47,8 @@ type Grid struct {
 	Axes         []fencekit.Axis // none if nothing varies
 	Options      fencekit.GridOptions
 	Combinations []fencekit.Experiment
-	Remarks      []string // what was assumed, and what has no effect
+	Idle         []string // see [Idle]
+	Remarks      []string // what was assumed
 
 	own      Own
 	computed []word // the values that are set last, since they may use the others
@@ -136,7 +137,7 @@ func ReadGridOf(e fencekit.Experiment, own Own, texts []string, open fencekit.Op
 		g.Combinations, err = fencekit.Combinations(g.Experiment, g.Axes)
 	}
 	if err == nil {
-		g.Remarks = remarks(g.Combinations, given, rated)
+		g.Remarks, g.Idle = remarks(g.Combinations, rated), Idle(g.Combinations, given, nil)
 	}
 	return g, err
 }
@@ -244,7 +245,7 @@ func count(w word) (int, error) {
 }
 
 // remarks returns what is to be said of experiments, each thing once.
-func remarks(all []fencekit.Experiment, given func(string) bool, rated bool) (lines []string) {
+func remarks(all []fencekit.Experiment, rated bool) (lines []string) {
 	for _, a := range fencekit.Parameters() {
 		for i := range all {
 			lines = append(lines, a.Remarks(&all[i].Params)...)
@@ -252,15 +253,6 @@ func remarks(all []fencekit.Experiment, given func(string) bool, rated bool) (li
 				lines = append(lines, fencekit.Unrated(&all[i].Params))
 			}
 		}
-		if why := Idle(a, all, nil); why != "" && given(a.Name) {
-			if _, by := a.Idle(&all[0].Params); by == "sources" {
-				why += "; enable its fault source, as in sources=pauses+drift"
-			}
-			lines = append(lines, a.Name+" has no effect"+why)
-		}
-	}
-	if given("pause-p") {
-		lines = append(lines, Overridden(all)...)
 	}
 	return sliceutil.Distinct(sliceutil.Where(lines, func(s string) bool { return s != "" }))
 }

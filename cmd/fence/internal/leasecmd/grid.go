@@ -110,10 +110,7 @@ func (m *model) axes(vary []string, e fencekit.Experiment) ([]fencekit.Axis, err
 	m.grid = combinations
 	m.columns(combinations)
 	m.recordings(combinations)
-	if m.varied()["pause-rate"] && m.given("pause-p") {
-		m.a.Warn(sweepspec.Overridden(combinations)...)
-	}
-	m.idle(combinations)
+	m.a.Warn(sweepspec.Idle(combinations, m.given, m.sets)...)
 	return axes, nil
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"fence/fencekit"
+	"fence/internal/sliceutil"
 )
 
 // This file has the flag --end, and reports what the horizon hides.
@@ -36,13 +37,17 @@ func (m *model) followHorizon(e *fencekit.Experiment) {
 	}
 }
 
-// warnOfHorizon prints the warnings of a check that are new.
+// newWarnings returns the warnings of a check that no earlier check had.
+func (m *model) newWarnings(check fencekit.HorizonCheck) []string {
+	warnings := sliceutil.Where(check.Warnings, func(text string) bool { return !slices.Contains(m.warned, text) })
+	m.warned = append(m.warned, warnings...)
+	return warnings
+}
+
+// warnOfHorizon prints the warnings about rates, for a command that shows single runs.
 func (m *model) warnOfHorizon(check fencekit.HorizonCheck) {
-	for _, text := range check.Warnings {
-		if !slices.Contains(m.warned, text) {
-			m.a.Remark("warning: %s", text)
-			m.warned = append(m.warned, text)
-		}
+	for _, text := range m.newWarnings(check) {
+		m.a.Remark("warning: %s", text)
 	}
 }
 

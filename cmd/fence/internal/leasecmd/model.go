@@ -190,7 +190,7 @@ func (m *model) experiment() (fencekit.Experiment, error) {
 		return e, err
 	}
 	if len(m.varied()) == 0 { // else no row may have these parameters, and the combinations are checked instead
-		m.idle([]fencekit.Experiment{e})
+		m.a.Warn(sweepspec.Idle([]fencekit.Experiment{e}, m.given, m.sets)...)
 	}
 	if m.out == nil || m.print { // otherwise the cells of the result have these caveats
 		p := e.Params
@@ -212,18 +212,6 @@ func (m *model) drawn() (fencekit.Experiment, error) {
 		errs = append(errs, e.Params.Validate())
 	}
 	return e, errors.Join(append(errs, m.end(&e))...)
-}
-
-// idle says which parameters are given, or vary, and decide nothing in any of the experiments.
-func (m *model) idle(experiments []fencekit.Experiment) {
-	for _, a := range fencekit.Parameters() {
-		if !m.given(a.Name) {
-			continue
-		}
-		if why := sweepspec.Idle(a, experiments, m.sets); why != "" {
-			m.a.Warn(a.Name + " has no effect" + why)
-		}
-	}
 }
 
 func (m *model) numbers(e *fencekit.Experiment) error {
@@ -319,7 +307,6 @@ func (m *model) parameters(p *lease.Params) error {
 	if len(varied) == 0 { // else what varies is looked at too
 		m.columns([]fencekit.Experiment{{Params: *p}})
 	}
-	m.overruled(p)
 	m.inherited(p)
 	if !varied["pause"] && (m.filed["pause"] || m.flags.Changed("pause")) {
 		if rate := p.Pause.Rate(); rate > 0 && m.rated() {
@@ -339,19 +326,6 @@ func (m *model) columns(experiments []fencekit.Experiment) {
 		}
 	}
 	m.a.RemarkEach(sliceutil.Distinct(remarks))
-}
-
-// overruled says that a pause-p is given and has no effect, since there is a pause-rate.
-func (m *model) overruled(p *lease.Params) {
-	if p.PauseRate <= 0 || m.varied()["pause-rate"] || !m.given("pause-p") {
-		return
-	}
-	from := "which is also given"
-	if !m.flags.Changed("pause-rate") {
-		from = "set in " + m.file
-	}
-	fact := fmt.Sprintf("pause-p has no effect: pause-rate = %.4g, %s, overrides it", p.PauseRate, from)
-	m.a.Warn(fact + "\nadd --pause-rate 0 to use pause-p")
 }
 
 // inherited says that the parameter file's rate of pauses stays in force for other pauses than the file's. Recordings without a

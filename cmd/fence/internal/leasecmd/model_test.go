@@ -302,7 +302,7 @@ func TestALaterRecordingOverAParameterFile(t *testing.T) {
 		{"grid --params rate.yaml --vary pause=file(second.csv)", stays},
 		{"compare --params rate.yaml --pause file(second.csv)", "used pause-rate 0.5, pause"},
 		{"compare --params first.yaml --pause file(second.csv) --pause-p 0.1",
-			"pause-p has no effect: pause-rate = 0.05, set in first.yaml, overrides it. Add --pause-rate 0"},
+			"pause-p has no effect: pause-rate overrides it"},
 		{"compare --params first.yaml --pause file(bare.csv)",
 			"fence: pause-rate = 0.05 still applies: file(bare.csv,pause_ms)"},
 	} {
@@ -372,11 +372,11 @@ func TestAReplayUnderOtherParametersIsSaid(t *testing.T) {
 func TestAPausePThatARateOverrulesIsSaid(t *testing.T) {
 	t.Chdir(t.TempDir())
 	WriteFile(t, "rate.yaml", "pause-rate: 0.25\n")
-	const none = "pause-p has no effect: pause-rate = 0.25, "
+	const none = "pause-p has no effect: pause-rate overrides it"
 	for args, want := range map[string]string{
-		"compare --params rate.yaml --pause-p 0.5":                                  none + "set in rate.yaml",
-		"compare --pause-rate 0.25 --pause-p 0.5":                                   none + "which is also given",
-		"grid --params rate.yaml --vary pause-p=0,0.5":                              none + "set in rate.yaml",
+		"compare --params rate.yaml --pause-p 0.5":                                  none,
+		"compare --pause-rate 0.25 --pause-p 0.5":                                   none,
+		"grid --params rate.yaml --vary pause-p=0,0.5":                              none,
 		"compare --params rate.yaml --pause-p 0.5 --pause-rate 0":                   "",
 		"grid --params rate.yaml --vary pause-p=0,0.5 --vary pause-rate=0,1 -f csv": "",
 		"compare --params rate.yaml":                                                "",

@@ -208,7 +208,7 @@ func (m *model) streamTrials(e *fencekit.Experiment) error {
 		return o.Interrupted(err)
 	}
 	o.TakeCaveats(sample)
-	e.OnHorizon = m.warnOfHorizon
+	e.OnHorizon = func(check fencekit.HorizonCheck) { m.a.Warn(m.newWarnings(check)...) }
 	w := bufio.NewWriterSize(o, 1<<16)
 	s := &rowStream{w: w, format: o.Format()}
 	fill := streamPlain
