@@ -44,6 +44,9 @@ func Leaders(s *leaders.Story, number int) (*Figure, error) {
 	if len(s.Doubts) > 0 {
 		f.addCaveats([]string{"The verdict is Unknown: " + display.Cut(s.Doubts[0].Reason, 200) + "."})
 	}
+	if len(s.Hosts) > 1 && b.Log.Header.Doubt.Skew == 0 {
+		f.addCaveats([]string{"The times assume that the hosts' clocks agree."})
+	}
 	if left := len(s.Hosts) - len(b.Hosts); left > 0 {
 		f.notes = append(f.notes, fmt.Sprintf("%s with no part in it left out.", counted(left, "host")))
 	}

@@ -18,6 +18,7 @@ import (
 	"fence/cmd/fence/internal/rootcmd"
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
+	"fence/internal/testenv"
 	"fence/plots"
 )
 
@@ -277,6 +278,15 @@ func TestCaveatsOfDataGoToStandardError(t *testing.T) {
 		if got := [2]int{strings.Count(Unwrapped(r.Out), phrase), strings.Count(r.Errors, phrase)}; got != want {
 			t.Errorf("with %q, standard output and error have the caveat %v times, want %v", flags, got, want)
 		}
+	}
+}
+
+func TestTheReportSavesItsCaveats(t *testing.T) {
+	testenv.Slow(t)
+	dir := filepath.Join(t.TempDir(), "report")
+	MustRun(t, "report", "-q", "-o", dir, "--pause", "exp(100s)", "--end", "cut")
+	for name, form := range map[string]string{"compare.csv": "csv", "report.md": "md", "index.html": "html"} {
+		Mentions(t, savedProse(t, filepath.Join(dir, name), form), "of the unlocked writes are not counted")
 	}
 }
 

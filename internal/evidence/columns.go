@@ -67,7 +67,7 @@ func (o omissionCause) note(f frame.Frame) frame.Frame {
 	concerns := func(c frame.Column) bool {
 		isResult := !slices.Contains([]frame.RoleKind{"", frame.RoleParameter, frame.RoleSeed, frame.RoleRun},
 			c.Role().Kind)
-		return isResult && strings.HasPrefix(c.Name, "violated") == (o.kind == Undecided)
+		return c.Name == o.kind+"_runs" || isResult && strings.HasPrefix(c.Name, "violated") == (o.kind == Undecided)
 	}
 	note := func(count float64, text string) []frame.Note {
 		if o.follows == "" {

@@ -128,7 +128,7 @@ func bounds(f frame.Frame, columns []frame.Column) []evidence.Caveat {
 		}
 	}
 	return sliceutil.Map(sliceutil.Distinct(reasons), func(reason string) evidence.Caveat {
-		names := textutil.Join(sliceutil.Distinct(labels[reason]), "and")
+		names := textutil.Few(sliceutil.Distinct(labels[reason]), 2, "and")
 		return evidence.Caveat{Kind: evidence.High,
 			Fact: "the true " + names + " may be far from the values shown, because " + reason}
 	})

@@ -125,8 +125,10 @@ func (r *Report) chooseEnd(ctx context.Context) error {
 func (r *Report) newExperiment() fencekit.Experiment {
 	e := fencekit.New()
 	e.Params = r.base
-	if r.base.End == lease.EndFinish { // tables that cut need no further check
+	if r.base.End == lease.EndFinish {
 		e.OnHorizon = r.opt.OnHorizon
+	} else if r.custom {
+		e.OnHorizon = func(fencekit.HorizonCheck) {} // without one, tables that cut get no caveat about their bias
 	}
 	return e
 }
