@@ -107,6 +107,21 @@ reasons:
     - line: cannot be a real primary in a standby cluster
       means: The cluster was configured as a standby cluster, so the demotion was intended.
       after: 1m
+  unknown: # the DCS answered, and Patroni gives up without waiting for retry_timeout
+    - line: 'rest.ApiException: (401)'
+      means: The Kubernetes API refused a request with "401 Unauthorized". Longer timeouts do not help against that.
+      remedy: Check that the token of the pod's service account is still valid.
+    - line: 'rest.ApiException: (403)'
+      means: The Kubernetes API refused a request with "403 Forbidden". Longer timeouts do not help against that.
+      remedy: Check that the pod's service account may still patch Patroni's endpoints or config maps.
+    - line: 'ERROR: Permission denied'
+      means: The Kubernetes API refused a request with "Permission denied". Longer timeouts do not help against that.
+      remedy: Check that the pod's service account may still patch Patroni's endpoints or config maps.
+    - line: Unexpected error from Kubernetes API
+      means: >-
+        A request failed with "Unexpected error from Kubernetes API". Patroni does not retry such an error, so longer
+        timeouts do not help.
+      remedy: Read the HTTP status in the traceback below that line, and the API server's log.
 hints:
   lock service unreachable: # a primary sends these requests only in failsafe mode, and only while the DCS is down
     - line: 'Request failed to {check}: POST'

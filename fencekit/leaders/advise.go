@@ -32,7 +32,7 @@ func (q inquiry) advise() {
 	}
 }
 
-// adviseOnFault sets the command for a pause or an outage. It has a duration only if the log shows both ends.
+// adviseOnFault sets the command for a pause or an outage.
 func (q inquiry) adviseOnFault(fault string) {
 	flags, guessed, ok := q.timing.flags()
 	conflict := q.longFailures()
@@ -50,43 +50,48 @@ func (q inquiry) adviseOnFault(fault string) {
 	if q.preset != openShiftPreset && q.showsReleaseOnCancel() {
 		flags += " --client-option release-on-cancel"
 	}
-	value := "FILE"
-	q.adviseIntro = "Record the " + fault + "s"
-	if q.fault > 0 {
-		what := fault
-		if !q.Proven {
-			what = "suspected " + what
-		}
-		if len(q.Changes) > 1 {
-			what += " around " + q.When(q.a.lostAt())
-		}
-		if section := q.timing.guessSection(); section > 0 {
-			flags += " --section " + textutil.Duration(section)
-			guessed = append(guessed, "--section")
-		}
-		value = textutil.Duration(roundUp(q.fault))
-		next := "For settings that survive it"
-		if q.condition != "" {
-			next = "If your lease is not " + spoken(q.lease) + ", run the audit again with --lease. Otherwise"
-		}
-		q.adviseIntro = fmt.Sprintf("The %s lasted up to %s. %s", what, spoken(roundUp(q.fault)), next)
-	} else if q.preset != "" { // without a preset, the settings for a target would be those of another program
-		value += " --target 1/year"
+	if section := q.timing.guessSection(); section > 0 {
+		flags += " --section " + textutil.Duration(section)
+		guessed = append(guessed, "--section")
 	}
+	length, intro := q.faultToAsk(fault)
 	switch {
 	case guessed != nil:
-		q.adviseIntro += ", replace the guessed " + textutil.Join(guessed, "and") + " with yours, and run"
-	case q.fault == 0:
-		q.adviseIntro += ", then run"
+		intro += ", replace the guessed " + textutil.Join(guessed, "and") + " with yours, and run"
 	case q.lease == 0:
-		q.adviseIntro += ", add your --lease, and run"
-	default:
-		q.adviseIntro += ", run"
+		intro += ", add your --lease, and run"
+	case q.fault > 0:
+		intro += ", run"
+	case q.preset == "":
+		intro += ", and run"
 	}
 	if q.preset == "" {
-		q.adviseIntro += " this model of client-go"
+		intro += " this model of client-go"
 	}
-	q.Advise = "fence advise" + flags + " --" + fault + "s " + value
+	q.adviseIntro = intro
+	q.Advise = "fence advise" + flags + " --" + fault + "s " + textutil.Duration(length)
+}
+
+// faultToAsk returns the length of the fault for the command, and the words that introduce it. Few users have a
+// recording, so if the log does not show both ends of the fault, the length is a starting point for their estimate.
+func (q inquiry) faultToAsk(fault string) (length time.Duration, intro string) {
+	switch {
+	case q.fault == 0 && q.Cause == Unreachable && q.deadline > 0 && q.a.Ending == Lost: // it tried for that long
+		return roundUp(q.deadline), "The outage lasted at least " + spoken(q.deadline) + ". Try your estimate"
+	case q.fault == 0:
+		lease := cmp.Or(q.lease, presetLease(q.preset).Lasts)
+		return roundUp(lease), "The " + fault + "'s length is unknown. Try your estimate"
+	case !q.Proven:
+		fault = "suspected " + fault
+	}
+	if len(q.Changes) > 1 {
+		fault += " around " + q.When(q.a.lostAt())
+	}
+	next := "For settings that survive it"
+	if q.condition != "" {
+		next = "If your lease is not " + spoken(q.lease) + ", run the audit again with --lease. Otherwise"
+	}
+	return roundUp(q.fault), fmt.Sprintf("The %s lasted up to %s. %s", fault, spoken(roundUp(q.fault)), next)
 }
 
 // askForSettings replaces the command, whose answer would be about settings that the log contradicts.

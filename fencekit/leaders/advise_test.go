@@ -8,8 +8,8 @@ import (
 	"fence/fencekit/leaders"
 )
 
-func TestTheAdviseCommandHasOnlyMeasuredDurations(t *testing.T) {
-	const fails, record = " Error communicating with DCS", " FILE --target 1/year"
+func TestTheAdviseCommandHasADuration(t *testing.T) {
+	const fails = " Error communicating with DCS"
 	paused := logOf("0"+aLeads, "10"+aLeads, "55.1"+updateFails)
 	demoted := logOf("0"+aLeads, "20"+fails, "20.1 Demoting self (offline)", "35"+fails)
 	cutOff := func(timeout string) string { return logOf("0"+acquires, "300"+timedOut(timeout), "300"+loses) }
@@ -23,23 +23,23 @@ func TestTheAdviseCommandHasOnlyMeasuredDurations(t *testing.T) {
 		"with settings":  {paused, "", 40, 15, "patroni --lease 40s --deadline 15s --pauses 46s"},
 		"a late timeout": {dated(connected, unheard(50001)), "", 0, 0, "zookeeper --lease 30s --pauses 51s"},
 		"a part of a pause": {dated(connected, "10:29:59,990"+slept(19000, 3000), suspended), "", 0, 0,
-			"zookeeper --lease 30s --pauses" + record},
-		"only an overlap": {frozen, rival, 0, 0, "kubernetes --pauses" + record},
+			"zookeeper --lease 30s --pauses 30s"},
+		"only an overlap": {frozen, rival, 0, 0, "kubernetes --pauses 15s"},
 		"an outage":       {demoted + logOf("44.5"+bPromotes), "", 0, 0, "patroni --outages 45s"},
-		"no end":          {demoted, "", 0, 0, "patroni --outages" + record},
-		"a late return":   {demoted + logOf("900"+bPromotes), "", 0, 0, "patroni --outages" + record},
-		"a partition":     {demoted, logOf("5"+bFollows, "40"+bPromotes), 0, 0, "patroni --outages" + record},
+		"no end":          {demoted, "", 0, 0, "patroni --outages 10s"},
+		"a late return":   {demoted + logOf("900"+bPromotes), "", 0, 0, "patroni --outages 10s"},
+		"a partition":     {demoted, logOf("5"+bFollows, "40"+bPromotes), 0, 0, "patroni --outages 10s"},
 		"both cut off":    {cutOff("5s"), recovers, 0, 0, "kubernetes --outages 32s"},
-		"no known start":  {cutOff(""), recovers, 0, 0, "kubernetes --outages" + record},
+		"no known start":  {cutOff(""), recovers, 0, 0, "kubernetes --outages 10s"},
 		"a given start":   {cutOff(""), recovers, 30, 20, "kubernetes --lease 30s --deadline 20s --outages 42s"},
-		"a guessed lease": {cutOff("15s"), "", 0, 0, "kubernetes --lease 45s --deadline 30s --outages" + record},
+		"a guessed lease": {cutOff("15s"), "", 0, 0, "kubernetes --lease 45s --deadline 30s --outages 30s"},
 		"a late exit": {cutOff("5s") + logOf("305 leader election lost"), logOf("1"+asks, "303"+acquires), 0, 0,
-			"kubernetes --client-option release-on-cancel --outages" + record},
+			"kubernetes --client-option release-on-cancel --outages 10s"},
 		"a failed release": {cutOff("5s") + logOf("300.1 Failed to release lock: dial tcp"), "", 0, 0,
-			"kubernetes --client-option release-on-cancel --outages" + record},
+			"kubernetes --client-option release-on-cancel --outages 10s"},
 		"slow heartbeats": {logOf("0"+aLeads, "30"+aLeads, "60"+aLeads, "260"+updateFails), "", 120, 40,
 			"patroni --lease 2m --deadline 40s --retry 30s --pauses 3m20s"},
-		"OpenShift": {cutOff("1m47s"), "", 0, 0, "openshift --outages" + record},
+		"OpenShift": {cutOff("1m47s"), "", 0, 0, "openshift --outages 1m47s"},
 	} {
 		s := files{"a": c.a, "b": c.b}.tell(t, withSettings(c.lease, c.deadline))
 		if got := s.Worst(1)[0].Advise; got != "fence advise --preset "+c.want {

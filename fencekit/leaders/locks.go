@@ -4,17 +4,20 @@ import (
 	"cmp"
 	"slices"
 
+	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
 
 // mostLocks is about how many locks a line is that names none.
 const mostLocks = 16
 
-// withLocks repeats a line that names no lock for each that its process has named last. If it has named none so far, it is
-// the next one, or else the only one of its program.
+// withLocks repeats a line that names no lock for each that its process has named last. If it has named none so far,
+// it is the next one, or else the only one of its program. A failed request also concerns the locks that are first
+// named by a later loss.
 func withLocks(lines []line, sole map[*Patterns]string) []line {
 	all, recent := make([]line, 0, len(lines)), map[*Patterns][]string{}
 	fullNames := fullNamesOf(lines)
+	held := heldFromTheStart(lines, fullNames)
 	for i, l := range lines {
 		locks := recent[l.Patterns]
 		l.lock = cmp.Or(fullNames[l.lock], l.lock)
@@ -22,6 +25,7 @@ func withLocks(lines []line, sole map[*Patterns]string) []line {
 			recent[l.Patterns] = append(locks[max(0, len(locks)-mostLocks+1):], l.lock)
 		}
 		if l.lock != "" {
+			held[l.Patterns] = slices.DeleteFunc(held[l.Patterns], func(lock string) bool { return lock == l.lock })
 			all = append(all, l)
 			continue
 		}
@@ -30,12 +34,28 @@ func withLocks(lines []line, sole map[*Patterns]string) []line {
 			locks = []string{cmp.Or(fullNames[next], next, sole[l.Patterns], l.Patterns.lock)}
 			recent[l.Patterns] = locks
 		}
+		if l.role == fails || l.role == unreachable || l.role == answered {
+			locks = sliceutil.Distinct(slices.Concat(locks, held[l.Patterns]))
+		}
 		for _, l.lock = range locks {
 			l.unnamed = l.lock != l.Patterns.lock
 			all = append(all, l)
 		}
 	}
 	return all
+}
+
+// heldFromTheStart returns the first few locks of each program that no line names before their loss.
+func heldFromTheStart(lines []line, fullNames map[string]string) map[*Patterns][]string {
+	held, named := map[*Patterns][]string{}, map[string]bool{"": true}
+	for _, l := range lines {
+		lock := cmp.Or(fullNames[l.lock], l.lock)
+		if !named[lock] && l.role == loses && len(held[l.Patterns]) < mostLocks {
+			held[l.Patterns] = append(held[l.Patterns], lock)
+		}
+		named[lock] = true
+	}
+	return held
 }
 
 // fullNamesOf maps NAME to NAMESPACE/NAME, where the lines have that name in one namespace only. An application may
