@@ -66,9 +66,10 @@ func cutOff(t *testing.T, rng *rand.Rand, c settings) (works time.Duration, twoL
 	return works, twoLeaders
 }
 
-// The tests of the packages renewal and locks expect the same times.
+// The tests of the packages renewal and locks expect the times without a request timeout, which are the longest.
 func TestReleaseOnCancelDelaysTheStop(t *testing.T) {
 	const runs, s = 200, time.Second
+	const none = time.Hour // no request timeout, as in client-go's own example
 	for _, c := range []struct {
 		name string
 		settings
@@ -80,8 +81,16 @@ func TestReleaseOnCancelDelaysTheStop(t *testing.T) {
 		{"openshift without the option", settings{137 * s, 107 * s, 26 * s, 107 * s, false}, 133 * s, 0, 0},
 		{"openshift as proposed", settings{241 * s, 107 * s, 26 * s, 107 * s, true}, 240 * s, 0, 0},
 		{"kubernetes", settings{15 * s, 10 * s, 2 * s, 5 * s, false}, 12 * s, 0, 0},
-		{"kubernetes with the option", settings{15 * s, 10 * s, 2 * s, 5 * s, true}, 17 * s, 30, 120},
-		{"the same as proposed", settings{18 * s, 10 * s, 2 * s, 5 * s, true}, 17 * s, 0, 0},
+		{"kubernetes without a timeout", settings{15 * s, 10 * s, 2 * s, none, false}, 12 * s, 0, 0},
+		{"the option with a timeout", settings{15 * s, 10 * s, 2 * s, 5 * s, true}, 17 * s, 30, 120},
+		{"the option without a timeout", settings{15 * s, 10 * s, 2 * s, none, true}, 22 * s, runs - 5, runs},
+		{"a lease that counts on the timeout", settings{18 * s, 10 * s, 2 * s, none, true}, 22 * s, 150, runs},
+		{"as proposed, with a timeout", settings{23 * s, 10 * s, 2 * s, 5 * s, true}, 17 * s, 0, 0},
+		{"as proposed, without a timeout", settings{23 * s, 10 * s, 2 * s, none, true}, 22 * s, 0, 0},
+		{"for 45 s, kube-scheduler", settings{50 * s, 47 * s, 2 * s, 47 * s / 2, true}, 145 * s / 2, runs, runs},
+		{"for 45 s, counting on the timeout", settings{74 * s, 47 * s, 2 * s, none, true}, 96 * s, runs, runs},
+		{"for 45 s, as proposed", settings{97 * s, 47 * s, 2 * s, none, true}, 96 * s, 0, 0},
+		{"for 45 s, with the remedy for old versions", settings{99 * s, 48 * s, 2 * s, none, true}, 98 * s, 0, 0},
 	} {
 		rng, overlaps := rand.New(rand.NewPCG(3, 0)), 0
 		for range runs {
