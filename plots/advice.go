@@ -64,13 +64,7 @@ func Advice(a *renewal.Advice) (*Figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	both.Title = "What a longer lease buys, and what it costs"
-	if today := a.Options[0].Lost; today.Estimate == 0 && today.High > max(a.Target, 1) {
-		both.Title = "The recording is too short to judge a lease of " + renewal.Seconds(a.Lease.Lasts)
-	}
-	if a.Doubts != nil {
-		both.Title = "In doubt: part of the recording was not counted"
-	}
+	both.Title = adviceTitle(a)
 	both.Caption = a.Summary()
 	if lost.drawnLows(true) != nil {
 		both.Caption += " The band shows the 95 % lower and upper limits of the loss rate."
@@ -78,5 +72,16 @@ func Advice(a *renewal.Advice) (*Figure, error) {
 	if lost.logKey.limits != "" {
 		both.Caption += " Where no loss was seen, an open triangle marks the 95 % upper limit."
 	}
+	both.addCaveats(a.Warnings)
 	return both, nil
+}
+
+func adviceTitle(a *renewal.Advice) string {
+	switch today := a.Options[0].Lost; {
+	case a.Doubts != nil:
+		return "In doubt: part of the recording was not counted"
+	case today.Estimate == 0 && today.High > max(a.Target, 1):
+		return "The recording is too short to judge a lease of " + renewal.Seconds(a.Lease.Lasts)
+	}
+	return "What a longer lease buys, and what it costs"
 }

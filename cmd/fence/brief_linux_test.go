@@ -82,7 +82,7 @@ func TestResultsOpenWithTheirAnswerOnOneScreen(t *testing.T) {
 	for line, want := range map[string]string{
 		"run partition --explore":                      "Over all orders of events, 2 of 5 expectations are violated",
 		"run mutex/coordinator --until 3ms":            "In this unfinished run, ",
-		"advise":                                       "After a crash, a takeover typically",
+		"advise":                                       "With client-go 0.34, a takeover typically",
 		"clock data/traces/checkout.otlp.json":         "The clock of inventory is behind by about 3 s",
 		"history snapshot-isolation --seed 2":          "The history is not serialisable.",
 		"history strict-2pl":                           "The history is serialisable.",
@@ -119,7 +119,7 @@ func TestAdviceFitsAScreenAndKeepsItsLimits(t *testing.T) {
 	doubtful := filepath.Join(t.TempDir(), "a.csv")
 	WriteFile(t, doubtful, "# recorded: 35040h\nwait_s,duration_min\n1,25\n2,0.01\n")
 	const drawn = "--pauses data/drawn-pauses.csv"
-	lines := []string{"--pauses " + doubtful, drawn + " --lease 11s,30s", "--outages data/drawn-outages.csv"}
+	lines := []string{"--pauses " + doubtful, drawn + " --lease 11s", "--outages data/drawn-outages.csv"}
 	for _, preset := range AllPresets() {
 		lines = append(lines, drawn+" --outages data/drawn-outages.csv --preset "+preset)
 	}
@@ -128,7 +128,8 @@ func TestAdviceFitsAScreenAndKeepsItsLimits(t *testing.T) {
 		out, _ := p.Screen(Words("advise --target 1/year " + line)...)
 		first, _, _ := strings.Cut(out, "\n")
 		isCut := strings.Contains(out, " more line") || strings.Contains(out, " more row")
-		if !strings.HasSuffix(first, ".") || !strings.Contains(out, "Fence did not count ") || isCut {
+		if !strings.HasSuffix(first, ".") || !strings.Contains(out, " not counted") || isCut ||
+			!strings.Contains(out, "\nas it is ") {
 			t.Errorf("%s: got\n%s", line, out)
 		}
 	}

@@ -193,6 +193,8 @@ var knownCaveats = []struct{ line, phrase string }{
 	{"grid --vary margin=1s,6s,7s,8s --vary clients=2,3", "every check aborts"},
 	{"grid --vary lease=3s,10s --vary clients=2,3", "work grows with the lease"},
 	{"grid --vary margin=0s,1s --vary sources=pauses,all --heat work_destroyed_per_hour", "7 % of the damage per hour"},
+	{"advise --lease 10s --deadline 9s --retry 2s --pauses data/drawn-pauses.csv", "cut off, two replicas can lead"},
+	{"advise --preset patroni --outages 60s", "on zookeeper, two replicas can lead"},
 	{leadOfKubernetes + "--set lease=10s --set deadline=9s", "two replicas can lead"},
 	{leadOfKubernetes + "--set outage=1s", "outage had no effect"},
 	{"run locks/kubernetes --set lease=10s --set deadline=9s", "two replicas can lead"},

@@ -28,7 +28,7 @@
 //   - retry counts from the start of the failed renewal. timeout=0s means that the client has no timeout.
 //   - A suspended ZooKeeper holder does not work, but has not lost its lease. A demoted or restarted Patroni primary
 //     takes its own key back.
-//   - With ReleaseOnCancel, a client-go leader that misses its deadline works until one more request has ended.
+//   - With ReleaseOnCancel, a client-go leader that misses its deadline works on for up to one more deadline.
 //   - A pause stops the whole client. To pause Patroni while PostgreSQL goes on, use stall.
 //
 // # Runs with lead

@@ -20,7 +20,8 @@ func TestCutOffLeaderWorksUntilItsReleaseEnds(t *testing.T) {
 		{"openshift", outage + "outage=5m", 133 * time.Second, false},
 		{"openshift", outage + "outage=150s outage-kind=hold", 158 * time.Second, false},
 		{"kubernetes", cutOff, 12 * time.Second, false},
-		{"kubernetes", "client-option=release-on-cancel" + cutOff, 17 * time.Second, true},
+		{"kubernetes", "client-option=release-on-cancel" + cutOff, 22 * time.Second, true},
+		{"kubernetes", "client-option=release-on-cancel lease=23s" + cutOff, 22 * time.Second, false},
 	} {
 		l := run(t, c.system, 3, 1, "P1.start=0s start=5s P1.work=10m until=6m look=500ms delay=1ms "+c.knobs)
 		var renewed time.Duration

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"fence/fencekit/dist"
@@ -49,7 +48,7 @@ type Advice struct {
 	Deciding int           // incidents with one of that length and more, on which all figures on pauses rest
 	Options  []Option      // the first as it is; the last is that of Proposed, if there is one
 	Proposed *Lease        // the settings for the target; nil if there is no target, or no settings will do
-	Warnings []string      // what is unsafe about the settings, or is not in force as it was set
+	Warnings []string      // the risks of the options, with their remedies; the worst come first
 	Remarks  []string      // what was assumed of the recordings
 	// Doubts names what the recordings hold that was not counted and could change the answer, and how to settle each.
 	// While there are any, no figure is an all-clear and Proposed is nil.
@@ -61,17 +60,11 @@ type Advice struct {
 	lengths               []length
 	samples               int
 	today                 *trial
-	tried                 []*Lease // by option
+	given                 *Lease   // the settings before the system corrects them
+	tried                 []*Lease // likewise for each option
 	proposed              *trial   // the trial of Proposed, or nil
-	// safeDeadline is the longest deadline that prevents two leaders with the length and retry period of Lease.
-	// It is 0 if the given settings are safe.
-	safeDeadline time.Duration
-	// given holds the settings before the system corrects them. Patroni before 3.2 uses them unchanged.
-	given *Lease
-	adviceScope
+	assessmentMark
 }
-
-type adviceScope = lockspec.Scope
 
 // Option is one thing to do, and what it comes to. Where a recording gives only a range for a length, estimates are for its top and
 // lower limits for its bottom.
@@ -105,16 +98,9 @@ const Year = 365 * 24 * time.Hour
 // samples are enough for chances of a pause to three digits, and few for a picture or a first guess.
 const samples, few = 100_000, 4000
 
-// lease is the one that is asked about. Sections that are too long get an answer, and no refusal.
-func (q *Question) lease() Lease {
-	l := q.Lease
-	l.lenient = true
-	return l
-}
-
 // Validate returns everything that is wrong with the question.
 func (q *Question) Validate() error {
-	l := q.lease()
+	l := q.Lease.asked()
 	f := faults{l.Validate()}
 	f.add(q.WriteEvery <= 0, "write-every = %v: must be above 0", q.WriteEvery)
 	f.add(q.WriteTakes < 0 || q.WriteTakes > q.WriteEvery, "write-takes = %v: must be within [0s, %v], the time between two writes",
@@ -157,13 +143,9 @@ func (q Question) answer(samples int) (*Advice, error) {
 	if err := q.Validate(); err != nil {
 		return nil, err
 	}
-	a, asked := &Advice{Question: q, samples: samples}, q.lease()
-	a.Lease, a.Warnings = asked.InForce()
+	a := &Advice{Question: q, samples: samples, given: new(q.Lease.asked())}
+	a.Lease, _ = a.given.granted()
 	l := &a.Lease
-	a.given = &asked
-	if l.overlaps() || a.unsafeAsGiven() {
-		a.safeDeadline = new(*l).lax(l.step()).Deadline
-	}
 	a.lengths = l.lengths()
 	pauses, repeatedPauses := distinct(slices.Concat(sliceutil.Map(q.Recordings, stopsOf), q.Stops))
 	outages, repeatedOutages := distinct(q.Outages)
@@ -182,28 +164,30 @@ func (q Question) answer(samples int) (*Advice, error) {
 	a.Doubts = a.doubts(proposed)
 	if proposed != nil && a.Doubts == nil {
 		a.Proposed, a.proposed = proposed.Lease, proposed
-		a.add(proposed, a.asItIs(proposed, "proposed, "+Seconds(proposed.Lasts)))
+		a.add(a.Proposed, a.asItIs(proposed, "proposed, "+Seconds(proposed.Lasts)))
 	}
 	a.Remarks = slices.Concat(repeatedPauses, repeatedOutages, a.remarks())
-	a.adviceScope = lockspec.NewScope(a.unsafeHeadline(), a.notCounted(), a.cautions())
+	a.assessmentMark = lockspec.NewMark(a.assess())
+	lockspec.Of(a).Omitted = a.notConsidered()
+	a.Warnings = warningsOf(lockspec.Of(a).Stated)
 	return a, nil
 }
 
-func (a *Advice) add(t *trial, o Option) {
-	a.Options, a.tried = append(a.Options, o), append(a.tried, t.Lease)
+func (a *Advice) add(l *Lease, o Option) {
+	a.Options, a.tried = append(a.Options, o), append(a.tried, l)
 }
 
 // remedies fills the options.
 func (a *Advice) remedies() {
 	t := a.today
 	now := a.asItIs(t, "as it is")
-	a.add(t, now)
+	a.add(a.given, now)
 	// remedy changes only how many writes are late, and after which takeovers.
 	remedy := func(name string, both func(*cause) chances, sent func(time.Duration) float64) {
 		o := now
 		o.Name, o.InClient = name, true
 		o.Stale, o.Each = t.stale(both, sent)
-		a.add(t, o)
+		a.add(a.given, o)
 	}
 	// A write that was begun before the pause arrives after it, whatever is asked before.
 	begun := float64(a.WriteTakes) / float64(a.WriteEvery)
@@ -214,15 +198,17 @@ func (a *Advice) remedies() {
 	if t.Deadline > 0 && t.rules().notices == 0 { // an elector notices the loss
 		remedy(Gate, anyTakeover, func(d time.Duration) float64 { return min(1, begun+writes(d, noticed-a.WriteTakes, a.WriteEvery)) })
 	}
-	longer, warnings := t.scaled(cmp.Or(a.Longer, 2*t.Lasts)).InForce()
-	other := a.try(&longer, a.samples)
-	o := a.asItIs(other, "lease of "+Seconds(longer.Lasts))
-	o.Note = strings.Join(sliceutil.Where(warnings, func(w string) bool { return !slices.Contains(a.Warnings, w) }), " ")
-	a.add(other, o)
+	asked := t.scaled(cmp.Or(a.Longer, 2*t.Lasts))
+	longer, warnings := asked.InForce()
+	_, shared := a.given.InForce()
+	o := a.asItIs(a.try(&longer, a.samples), "lease of "+Seconds(longer.Lasts))
+	own := sliceutil.Where(warnings, func(w string) bool { return !slices.Contains(shared, w) })
+	o.Note = textutil.Paragraph(own...)
+	a.add(asked, o)
 	fence := now
 	fence.Name = "fence at the store"
 	fence.Stale, fence.Each = t.stale(func(*cause) chances { return nil }, func(time.Duration) float64 { return 0 })
-	a.add(t, fence)
+	a.add(a.given, fence)
 	if t.losses(&t.work).estimate() > 0 {
 		a.remedyLongWork()
 	}
@@ -250,7 +236,7 @@ func (a *Advice) remedyLongWork() {
 	t := a.try(&l, a.samples)
 	o := a.asItIs(t, name)
 	o.Note = note
-	a.add(t, o)
+	a.add(&l, o)
 }
 
 func anyTakeover(c *cause) chances { return c.both }

@@ -18,7 +18,7 @@ func (a *Advice) Answer() []string {
 	if now := a.Options[0]; now.StepDowns.Estimate > 0 {
 		all = append(all, aboutStepDowns(now))
 	}
-	return append(all, a.notConsidered())
+	return append(all, lockspec.Of(a).Omitted)
 }
 
 func (a *Advice) verdict() string {
@@ -123,18 +123,11 @@ func (a *Advice) notCounted() string {
 
 func (a *Advice) notConsidered() string {
 	sentences := []string{a.notCounted(), a.Lease.client()}
-	if a.today.outages.canStop {
-		sentences = append(sentences, a.Lease.behavior().FatalErrors)
-	}
-	sentences = append(sentences, a.Lease.caveats(), a.assumedOutages())
-	if (a.today.outages.canStop || a.today.suspends()) && a.releaseWarning() == "" {
+	sentences = append(sentences, lockspec.Of(a).Stated.Details(), a.Lease.tips(), a.assumedOutages())
+	if a.today.outages.canStop || a.today.suspends() {
 		sentences = append(sentences, a.Lease.behavior().Assumes)
 	}
-	sentences = append(sentences, a.Lease.assumedTakeover())
-	if a.Proposed == nil { // otherwise the cautions have this warning
-		sentences = append(sentences, a.workerWarning())
-	}
-	return paragraph(sentences...)
+	return textutil.Paragraph(append(sentences, a.Lease.assumedTakeover())...)
 }
 
 // assumedOutages says which kind of outage the figures assume, and what the opposite kind gives.
@@ -167,8 +160,8 @@ func (e *evidence) whyUntimed() string {
 }
 
 // Proposal returns two paragraphs, between which the [Lease.Settings] of [Advice.Proposed] belong. The text says how
-// the settings meet the target. The price says where they go, what they cost and what their risks are. Both are empty
-// without a target, and the price is empty without settings.
+// the settings meet the target. The price says where they go and what they cost; their risks are in
+// [Advice.Warnings]. Both are empty without a target, and the price is empty without settings.
 func (a *Advice) Proposal() (text, price string) {
 	if a.Target == 0 {
 		return "", ""
@@ -176,7 +169,7 @@ func (a *Advice) Proposal() (text, price string) {
 	if a.Proposed == nil {
 		return a.whyNoSettings(), ""
 	}
-	same, then := a.keepsSettings(), a.Options[len(a.Options)-1]
+	same, then := a.Proposed.Phrase() == a.given.asConfigured().Phrase(), a.Options[len(a.Options)-1]
 	figure := "They lose the lease at most " + ratetext.Often(then.Lost.High) + " (95 % confidence)."
 	if then.Lost.High == 0 {
 		figure = "Every job of the given length ends in time."
@@ -184,7 +177,7 @@ func (a *Advice) Proposal() (text, price string) {
 		figure = "With these settings, the lease is lost " + ratetext.Often(then.Lost.High) + "."
 	}
 	text = "The proposed settings"
-	if same && a.safeDeadline == 0 {
+	if same {
 		text = "Your current settings"
 	}
 	if a.today.outages.canStop && then.Lost.High > 0 {
@@ -207,7 +200,7 @@ func (a *Advice) Proposal() (text, price string) {
 		text += " have the shortest timeouts that meet the target. " + figure
 	}
 	price = a.Proposed.price(&a.Lease, then.Leaderless, a.Options[0].Leaderless)
-	return paragraph(text, a.Proposed.extension()), paragraph(a.Proposed.destination(), price, lockspec.Cautions(a))
+	return textutil.Paragraph(text, a.Proposed.extension()), textutil.Paragraph(a.Proposed.destination(), price)
 }
 
 // extension says who must renew a lease whose library does not do so by default.
@@ -222,9 +215,6 @@ func (l *Lease) extension() string {
 	}
 	return ""
 }
-
-// paragraph joins the sentences that are not empty.
-func paragraph(sentences ...string) string { return textutil.Paragraph(sentences...) }
 
 // unproven says what the proposed settings survive, and why that does not show that they meet the target.
 func (a *Advice) unproven() string {
@@ -269,10 +259,6 @@ func (l *Lease) price(current *Lease, takeover, currentTakeover time.Duration) s
 	if l.MaxSection != current.MaxSection {
 		text += fmt.Sprintf(". A consumer that hangs keeps its partitions for %s, instead of %s", Span(l.MaxSection),
 			Span(current.MaxSection))
-	}
-	spare := l.Lasts - l.worksCutOff()
-	if l.Deadline > 0 && (current.overlaps() || spare < current.Lasts-current.worksCutOff()) {
-		text += fmt.Sprintf(". A disconnected leader stops %s before its lease ends", Span(spare))
 	}
 	return text + "."
 }

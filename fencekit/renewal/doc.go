@@ -63,6 +63,11 @@
 //
 // Read files with LoadPauses, LoadOutages and LoadSections, because a dist.Recording does not record what was skipped.
 //
+// # Risks
+//
+// One function gives every set of settings its risks, for the modelled client and for the system's known variants.
+// The headline, the need for a proposal, the Warnings, and the columns and notes of the frames follow from that list.
+//
 // # Proposed settings
 //
 //   - The renewal period is unchanged, unless the system derives it from the lease.

@@ -9,6 +9,10 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/interval"
 	"fence/internal/colname"
+	notes "fence/internal/evidence"
+	"fence/internal/lockspec"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // Frame returns the options as rows. Figures on what was not looked at are missing.
@@ -33,7 +37,7 @@ func (a *Advice) Frame() (frame.Frame, error) {
 		return []frame.Column{estimate.WithRole(frame.Role{Kind: frame.RoleEstimate, Level: 0.95}), low.WithRole(limit),
 			high.WithRole(limit)}
 	}
-	return frame.New(slices.Concat(
+	f, err := frame.New(slices.Concat(
 		[]frame.Column{frame.ColumnOf("option", a.Options, func(o Option) string { return o.Name }),
 			column("takeovers_per_year", "takeovers per year", "a year",
 				"times that another replica takes the lease from a holder that is paused or at work",
@@ -57,12 +61,33 @@ func (a *Advice) Frame() (frame.Frame, error) {
 			"lost_per_year if all stops were as short as their recording allows", true,
 			func(o Option) float64 { return o.Least }),
 		}, a.textColumns())...)
+	if err != nil {
+		return f, err
+	}
+	return withRisks(notes.Add(f, caveatNotes(a.allDoubts())...), lockspec.Of(a))
 }
+
+// withRisks adds the last column of an answer's frame, and a caveat for each risk of a row. The first row also gets
+// the risks of the remedy that it names.
+func withRisks(f frame.Frame, a *lockspec.Assessment) (frame.Frame, error) {
+	f, err := f.With(frame.ColumnOf("risks", a.Rows, lockspec.Risks.Names).
+		WithMeta(frame.Meta{Meaning: "the risks of the option, as severity:name; the worst comes first"}))
+	texts := sliceutil.Map(a.Rows, lockspec.Risks.Caveats)
+	for _, text := range a.Stated.Caveats() {
+		if !slices.Contains(slices.Concat(texts...), text) {
+			texts[0] = append(texts[0], text)
+		}
+	}
+	return f.WithNotes(func(row int) []frame.Note { return caveatNotes(texts[row]) }), err
+}
+
+func caveatNotes(texts []string) []frame.Note { return notes.CaveatNotes(notes.AsCaveats(texts...)...) }
 
 // textColumns returns the settings of each option and the doubts. While evidence is passed over there are no settings.
 func (a *Advice) textColumns() []frame.Column {
+	leases := sliceutil.Map(a.tried, (*Lease).asConfigured)
 	column := func(name, meaning string, value func(*Lease) string) frame.Column {
-		return frame.ColumnOf(name, a.tried, value).WithMeta(frame.Meta{Meaning: meaning})
+		return frame.ColumnOf(name, leases, value).WithMeta(frame.Meta{Meaning: meaning})
 	}
 	settings := (*Lease).settingsLine
 	destination := (*Lease).instructions
@@ -85,7 +110,7 @@ func (l *Lease) settingsLine() string {
 }
 
 // instructions says where the Settings go, and what else they need.
-func (l *Lease) instructions() string { return paragraph(l.destination(), l.extension()) }
+func (l *Lease) instructions() string { return textutil.Paragraph(l.destination(), l.extension()) }
 
 // KnowsStale reports whether anything was looked at that can lead to stale writes.
 func (a *Advice) KnowsStale() bool {
@@ -170,9 +195,9 @@ func (a *Advice) otherLengths(like *Lease) (all []*Lease) {
 		if asked.lenient = true; asked.Validate() != nil {
 			continue
 		}
-		granted, _ := asked.InForce()
+		granted, _ := asked.granted()
 		if l := like.scaled(granted.Lasts); len(all) == 0 || l.Lasts > all[len(all)-1].Lasts {
-			granted, _ = l.InForce()
+			granted, _ = l.granted()
 			all = append(all, &granted)
 		}
 	}

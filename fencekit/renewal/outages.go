@@ -136,6 +136,9 @@ func (o outage) fatal() time.Duration {
 	repeating := time.Duration(o.behavior.Repeats) * o.behavior.RepeatAfter
 	lastAttempt := first + (latest - first).Truncate(repeating+retry)
 	lastAttempt += min(repeating, max(0, latest-lastAttempt).Truncate(o.behavior.RepeatAfter))
+	if o.lease.rules().restsAfterFailure && o.lease.Deadline > 0 { // a request that hangs can fail at any time
+		lastAttempt = min(lastAttempt, limit-retry)
+	}
 	return max(1, min(lastAttempt+waits, limit))
 }
 

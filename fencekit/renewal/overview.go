@@ -3,12 +3,25 @@ package renewal
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
+
+	"fence/internal/sliceutil"
 )
 
-// Overview returns sentences on what valid settings give without a recording: how long a takeover takes, and which
-// pause and which outage the lease always survives.
+// Overview returns sentences on what valid settings give without a recording: how long a takeover takes, which pause
+// and which outage the lease always survives, and the risks.
 func (l *Lease) Overview() []string {
+	opening := []string{"After a crash, " + l.takeoverTimes() + ".", l.assumedTakeover()}
+	return nonEmpty(slices.Concat(opening, l.survivedFaults(), warningsOf(l.overviewRisks()), []string{l.tips()}))
+}
+
+func nonEmpty(texts []string) []string {
+	return sliceutil.Where(texts, func(text string) bool { return text != "" })
+}
+
+// takeoverTimes returns a clause on how long a takeover takes after a crash.
+func (l *Lease) takeoverTimes() string {
 	typical, slowest := Span(l.typicalTakeover()), Span(l.longestTakeover())
 	worst := ", and " + slowest + " at worst"
 	switch {
@@ -19,15 +32,7 @@ func (l *Lease) Overview() []string {
 	case l.behavior().TakeoverIf != "":
 		worst = ", and can take " + slowest
 	}
-	all := []string{"After a crash, a takeover typically takes " + typical + worst + "."}
-	if assumed := l.assumedTakeover(); assumed != "" {
-		all = append(all, assumed)
-	}
-	all = append(all, l.survivedFaults()...)
-	if unseen := l.caveats(); unseen != "" {
-		all = append(all, unseen)
-	}
-	return all
+	return "a takeover typically takes " + typical + worst
 }
 
 // survivedPause returns the length below which no pause loses a lease that is renewed. A deadline keeps running in a
@@ -55,7 +60,8 @@ func (l *Lease) survivedFaults() (all []string) {
 }
 
 func (l *Lease) suspensions() string {
-	return "A failed request, or a pause or outage of " + Span(l.givesUp()-l.Retry) + ", can suspend the holder."
+	shortest := max(0, l.givesUp()-l.Retry)
+	return "A failed request, or a pause or outage of " + Span(shortest) + ", can suspend the holder."
 }
 
 // typicalTakeover returns the median time without a holder after a crash.

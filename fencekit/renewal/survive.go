@@ -9,11 +9,13 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
+	"fence/internal/lockspec"
+	"fence/internal/sliceutil"
 	"fence/internal/usererr"
 )
 
 // A Fault is a pause of the holder or an outage of the lock service. If both are set, they happen at different times.
-// With neither, the question is whether the lease lasts for its Section.
+// With neither, the question is whether the lease lasts for its Section, and what else its settings risk.
 type Fault struct {
 	Pause, Outage time.Duration
 	// OutageKind is one of the values of [Question.OutageKind], or "" for all of them.
@@ -26,21 +28,23 @@ type Fault struct {
 type Survival struct {
 	Lease Lease // the current settings; see [Lease.InForce]
 	// Survives reports whether the lease is kept, no matter when the fault begins. It is false if that depends on a
-	// limit outside these settings, such as the server's longest session.
+	// limit outside these settings, such as the server's longest session, or on the system's correcting them.
 	Survives bool
 	// Proposed has the shortest safe settings that survive the fault with every kind of outage, and lower no current
 	// setting. It is nil if no change is needed, or if no settings will do.
 	Proposed *Lease
 
 	Answer   string   // one sentence
-	Warnings []string // unsafe settings, settings that the system overrides, and risks that no setting removes
+	Warnings []string // the risks of the current and the other settings, with their remedies; the worst come first
 	Proposal string   // introduces the Settings of Proposed, or says why there are none
 	Notes    []string // what Proposed costs and where it goes, and what is assumed
 
 	fault    Fault
+	given    *Lease // the current settings before the system corrects them
 	isLong   bool   // the lock is assumed to be held throughout the fault
 	shortest *Lease // the shortest settings that would do, if the current ones are longer
 	defaults *Lease // the preset's timeouts, if they are shorter and would do for the given job
+	assessmentMark
 }
 
 // Survive reports whether the lease survives one fault, and finds the shortest settings that do. It needs no recording,
@@ -49,73 +53,75 @@ type Survival struct {
 // A preset's Section is only an example. If it is unchanged and Work is not set, a lease that is renewed is assumed to
 // be held throughout the fault.
 func (l *Lease) Survive(f Fault) (*Survival, error) {
-	asked := *l
-	asked.lenient = true
+	asked := l.asked()
 	if err := errors.Join(asked.Validate(), f.validate(l)); err != nil {
 		return nil, err
 	}
-	isExample := l.Work.IsZero() && l.Section == l.rules().preset.Section
-	if !l.Work.IsZero() {
-		asked.Section, asked.Work = l.Work.Mean(), dist.Dist{}
+	if !asked.Work.IsZero() && asked.Work.Mean() == asked.Work.Max() {
+		asked.Section, asked.Work = asked.Work.Mean(), dist.Dist{}
 	}
-	s := &Survival{fault: f, isLong: l.Retry > 0 && (isExample || l.Served || asked.Section == 0)}
-	s.Lease, s.Warnings = asked.InForce()
-	if why := s.Lease.rejection(); why != "" {
+	s := &Survival{fault: f, given: &asked, isLong: asked.longestHold() == never}
+	s.fitExampleJob()
+	s.Lease, _ = asked.granted()
+	if why := s.Lease.rejection(); why != "" && !s.isOverview() {
 		return nil, usererr.Op("renewal").Errorf("these settings cannot be used. %s", why)
 	}
-	s.Survives = s.survives(&s.Lease, f.kinds()...)
-	base := s.Lease
-	if l.rules().mends { // a longer lease has room for the period that the system has cut
-		base.Retry = max(base.Retry, l.Retry.Truncate(time.Second))
+	c := s.concern()
+	rows := []candidate{c.candidate(currentLabel, &asked)}
+	s.Survives = s.survives(&s.Lease, f.kinds()...) && s.survives(&asked, f.kinds()...)
+	s.search(rows[0].isUnsafe())
+	advised := 0
+	if s.Proposed != nil {
+		rows, advised = append(rows, c.candidate(proposedLabel, s.Proposed)), 1
+	} else if other := cmp.Or(s.shortest, s.defaults); other != nil {
+		rows = append(rows, c.candidate("the shorter settings", other))
 	}
-	s.search(&base)
-	if !isExample && s.Survives && s.Proposed == nil {
-		s.defaults = s.shorterDefaults()
-	}
+	s.assessmentMark = lockspec.NewMark(c.assess(rows, advised))
 	s.Answer, s.Proposal, s.Notes = s.answer(), s.proposal(), s.notes()
-	if when := s.circumstances(); when != "" {
-		s.Warnings = slices.Insert(s.Warnings, 0, when)
-	}
-	s.Survives = s.Survives && !s.repeatsJob() && s.condition(&s.Lease) == ""
-	if isExample && l.LimitsWork() {
-		s.Warnings = append(s.Warnings, "This assumes that the work takes "+Span(l.Section)+
-			", which is only an example. Give your longest job with --section.")
-	}
-	if unseen := l.caveats(); unseen != "" {
-		s.Warnings = append(s.Warnings, unseen)
-	}
+	s.Warnings = warningsOf(lockspec.Of(s).Stated)
+	s.Survives = s.Survives && !s.repeatsJob() && s.condition() == ""
 	return s, nil
 }
 
 func (s *Survival) isJobOnly() bool { return s.fault.Pause == 0 && s.fault.Outage == 0 }
 
+// isOverview reports whether the question has neither a fault nor one job of the user's.
+func (s *Survival) isOverview() bool {
+	return s.isJobOnly() && (s.given.hasExampleJob || s.given.Section == 0 || !s.given.Work.IsZero())
+}
+
+// fitExampleJob handles an example job that is too long for the user's lease. If the fault loses the lease with any
+// job, the answer does not need the user's, so it assumes the longest that fits.
+func (s *Survival) fitExampleJob() {
+	l, instant := s.given, *s.given
+	instant.Section = 0
+	if l.hasExampleJob && l.overruns() && !s.survives(&instant, s.fault.kinds()...) {
+		limit := cmp.Or(l.MaxSection, l.valid())
+		l.Section = max(1, (limit - 1).Truncate(l.step()))
+	}
+}
+
+func (s *Survival) concern() concern {
+	if s.isOverview() {
+		return overviewConcern
+	}
+	f := s.fault
+	return concern{pause: f.Pause, outage: f.Outage > 0, errors: f.Outage > 0 && f.OutageKind != string(stalled),
+		harm: func(modelled, variant *Lease) string {
+			if s.survives(modelled, f.kinds()...) && !s.survives(variant, f.kinds()...) {
+				return "the lease can be lost"
+			}
+			return ""
+		}}
+}
+
 // repeatsJob reports whether the fault can make a job run twice with any settings.
 func (s *Survival) repeatsJob() bool { return s.fault.Outage > 0 && s.Lease.rules().redelivers }
 
-// condition returns what a lease needs to survive besides the client's settings, or "".
-func (s *Survival) condition(l *Lease) string {
-	condition, otherwise := l.requirement()
-	if otherwise > 0 && s.survives(l.scaled(otherwise), s.fault.kinds()...) {
-		return ""
-	}
-	return condition
-}
-
-// assumption returns what must be true of the client or the service for a lease to survive the outage, or "".
-func (s *Survival) assumption(l *Lease) string {
-	switch {
-	case s.fault.Outage == 0:
-		return ""
-	case s.retriesTooLate(l):
-		return "you use " + l.rules().ticksSince + " or later"
-	}
-	return l.rules().keptIf
-}
-
-// retriesTooLate reports whether an older client misses its deadline if a request fails at the end of the outage.
-func (s *Survival) retriesTooLate(l *Lease) bool {
-	return l.rules().ticksSince != "" && l.Deadline > 0 && s.fault.OutageKind != string(stalled) &&
-		s.fault.Outage+l.Retry >= l.Deadline
+// condition returns what the current lease needs to survive besides the client's settings, or "".
+func (s *Survival) condition() string {
+	isLimit := func(r lockspec.Risk) bool { return r.Name == outsideLimitRisk }
+	return lockspec.Risks(sliceutil.Where(lockspec.Of(s).Rows[0], isLimit)).Requires()
 }
 
 // shorterDefaults returns the lease with its preset's timeouts, if those are renewed, shorter and sufficient, or nil.
@@ -130,10 +136,10 @@ func (s *Survival) shorterDefaults() *Lease {
 
 func (f Fault) validate(l *Lease) error {
 	var errs faults
-	isEmpty := max(f.Pause, f.Outage, l.Section, l.Work.Mean()) == 0
-	errs.add(min(f.Pause, f.Outage) < 0 || isEmpty || max(f.Pause, f.Outage) > longest,
+	errs.add(min(f.Pause, f.Outage) < 0 || max(f.Pause, f.Outage) > longest,
 		"a pause or an outage must last more than 0s and at most %.0fh", longest.Hours())
-	errs.add(l.Work.Mean() != l.Work.Max() || len(l.Work.Recordings()) > 0,
+	needsJob := max(f.Pause, f.Outage) > 0 || l.LimitsWork()
+	errs.add(needsJob && (l.Work.Mean() != l.Work.Max() || len(l.Work.Recordings()) > 0),
 		"section = %v: must be one duration when you ask about a single pause or outage; "+
 			"give the length of your longest job", l.Work)
 	f.kinds()[0].check(&errs)
@@ -148,24 +154,28 @@ func (f Fault) kinds() []outageKind {
 }
 
 // search sets Proposed if a change is needed, and otherwise looks for shorter settings.
-func (s *Survival) search(base *Lease) {
-	if s.isHarmless() || s.isJobOnly() && s.Survives {
-		return
-	}
+func (s *Survival) search(isUnsafe bool) {
+	base := s.given.uncut()
 	if s.fault.Outage > 0 {
 		base.tolerateErrors()
 	}
 	survives := func(l *Lease) bool { return s.survives(l, outageKinds...) }
-	if !s.Survives || s.Lease.overlaps() {
-		// A shorter deadline would trade this fault for another.
-		s.Proposed = base.shortest(base.Lasts, func(l *Lease) bool {
-			return l.Deadline >= base.Deadline && survives(l)
-		})
+	switch {
+	case isUnsafe || !s.Survives:
+		s.Proposed = base.safeIn(nil, survives) // a shorter deadline would trade this fault for another
 		return
+	case !s.isHarmless() && !s.isJobOnly():
+		// Nobody needs to shorten a lease, so the shorter one must also survive in the variants.
+		l := base.shortest(base.step(), func(l *Lease) bool {
+			failsIn := func(v variant) bool { return v.remedy == nil && s.concern().harm(l, l.in(v)) != "" }
+			return survives(l) && !slices.ContainsFunc(l.rules().variants, failsIn)
+		})
+		if l != nil && l.Lasts < base.Lasts {
+			s.shortest = l
+		}
 	}
-	l := base.shortest(base.step(), func(l *Lease) bool { return survives(l) && !s.retriesTooLate(l) })
-	if l != nil && l.Lasts < base.Lasts {
-		s.shortest = l
+	if !s.given.hasExampleJob && s.given.Section > 0 && !s.isOverview() {
+		s.defaults = s.shorterDefaults()
 	}
 }
 
@@ -215,7 +225,8 @@ func (s *Survival) outageLimit(l *Lease, kinds ...outageKind) time.Duration {
 }
 
 // Frame returns a row for the current settings, "as it is". A second row has the "proposed" settings, or else the
-// "shortest" or the "default" ones that would do. A limit is missing if no fault of that kind loses the lease.
+// "shortest" or the "default" ones that would do. A limit is missing if no fault of that kind loses the lease. Each
+// row has its risks in the last column, and as notes.
 func (s *Survival) Frame() (frame.Frame, error) {
 	leases := []*Lease{&s.Lease}
 	if other := cmp.Or(s.Proposed, s.shortest, s.defaults); other != nil {
@@ -253,9 +264,14 @@ func (s *Survival) Frame() (frame.Frame, error) {
 				return s.outageLimit(l, kind)
 			}))
 	}
-	f, err := frame.New(append(columns, frame.ColumnOf("settings", leases, (*Lease).settingsLine),
+	risks := lockspec.Of(s)
+	configured := append([]*Lease{s.given.asConfigured()}, leases[1:]...)
+	f, err := frame.New(append(columns, frame.ColumnOf("settings", configured, (*Lease).settingsLine),
 		frame.ColumnOf("settings_where", leases, (*Lease).instructions),
-		frame.ColumnOf("two_leaders", leases, (*Lease).overlaps),
-		frame.ColumnOf("requires", leases, func(l *Lease) string { return cmp.Or(s.condition(l), s.assumption(l)) }))...)
-	return f.WithCaption(paragraph(slices.Concat([]string{s.Answer}, s.Warnings)...)), err
+		frame.ColumnOf("two_leaders", risks.Rows, lockspec.Risks.TwoLeaders),
+		frame.ColumnOf("requires", risks.Rows, lockspec.Risks.Requires))...)
+	if err != nil {
+		return f, err
+	}
+	return withRisks(f.WithCaption(s.Answer), risks)
 }

@@ -6,18 +6,18 @@ import (
 	"strings"
 	"time"
 
-	"fence/internal/sliceutil"
+	"fence/internal/lockspec"
 	"fence/internal/textutil"
 	"fence/internal/timetext"
 )
 
 // String returns the whole answer, with a line for each paragraph and each proposed setting.
 func (s *Survival) String() string {
-	all := slices.Concat([]string{s.Answer}, s.Warnings, []string{s.Proposal})
+	all := []string{s.Answer, s.Proposal}
 	if s.Proposed != nil {
 		all = append(all, s.Proposed.Settings()...)
 	}
-	return strings.Join(append(all, s.Notes...), "\n")
+	return strings.Join(nonEmpty(slices.Concat(all, s.Warnings, s.Notes)), "\n")
 }
 
 // phrase names a fault, as in "an outage of 45 s", or else the job.
@@ -30,48 +30,56 @@ func (s *Survival) phrase(f Fault, conjunction string) string {
 		parts = append(parts, "an outage of "+timetext.Exact(f.Outage))
 	}
 	if parts == nil {
-		return "a job of " + timetext.Exact(s.Lease.Section)
+		return "a " + s.Lease.jobName() + " of " + timetext.Exact(s.Lease.Section)
 	}
 	return textutil.Join(parts, conjunction)
 }
 
 func (s *Survival) answer() string {
-	const loses = "The current settings can lose the lease in "
+	risks := lockspec.Of(s)
+	return cmp.Or(risks.Headline, risks.WithClient(s.verdict()))
+}
+
+// verdict returns a clause on whether the current settings survive.
+func (s *Survival) verdict() string {
 	l, f := &s.Lease, s.fault
-	survives := "The current settings survive " + s.phrase(f, "and")
-	switch {
-	case l.outlasted() && l.Section < l.rules().longestLease():
-		return "The current settings lose the lease in " + s.phrase(Fault{}, "") + ", unless it is extended."
-	case l.overruns():
-		return "The current settings lose the lease in " + s.phrase(Fault{}, "") + ", even without a fault."
-	case s.Survives && s.repeatsJob():
-		return "A job can run twice if the outage outlasts the client's retries or the lease."
-	case s.Survives && s.condition(l) != "":
-		return loses + s.phrase(f, "or") + ", unless " + s.condition(l) + "."
-	case s.isJobOnly():
-		return survives + ", if there is no pause or outage."
-	case s.Survives && !l.overlaps() && s.assumption(l) != "" && s.survives(l, outageKinds...):
-		return survives + ifClause(s.assumption(l)) + "."
-	case s.isHarmless() && l.Retry == 0:
-		return "An outage cannot shorten this lease, but the job must end within " + timetext.Rounded(l.valid()) + "."
-	case s.isHarmless():
-		return "An outage cannot end this lease, because the work ends before the lease does."
-	case s.Survives && l.overlaps():
-		return survives + ", but allow two leaders."
-	case s.Survives && f.Outage > 0 && l.behavior().FatalErrors != "" && f.OutageKind != string(stalled):
-		return survives + ", if its errors are retried."
-	case s.Survives && !s.survives(l, outageKinds...):
-		return survives + ", if " + f.kinds()[0].condition() + "."
-	case s.Survives:
-		return survives + "."
+	survives := "your settings survive " + s.phrase(f, "and")
+	if lockspec.Of(s).Corrected {
+		survives = "the corrected settings survive " + s.phrase(f, "and")
 	}
-	if s.survivesPause(l) {
+	switch {
+	case s.isOverview():
+		return l.takeoverTimes()
+	case !s.Survives && s.survives(l, f.kinds()...):
+		return "only corrected settings survive " + s.phrase(f, "and")
+	case !s.Survives:
+		return "your settings can lose the lease in " + s.fatalFault()
+	case s.repeatsJob():
+		return "a job can run twice if the outage outlasts its retries"
+	case s.condition() != "":
+		return survives + " only if " + s.condition()
+	case s.isJobOnly():
+		return survives + " without a fault"
+	case s.isHarmless() && l.Retry == 0:
+		return "an outage cannot shorten your lease of " + Seconds(l.Lasts)
+	case s.isHarmless():
+		return "the job ends before an outage can end the lease"
+	case !s.survives(l, outageKinds...):
+		return survives + ", if " + f.kinds()[0].condition()
+	}
+	return survives
+}
+
+// fatalFault names the parts of the fault that the current settings do not survive.
+func (s *Survival) fatalFault() string {
+	f := s.fault
+	if s.survivesPause(&s.Lease) {
 		f.Pause = 0
 	}
-	if s.survivesOutage(l, f.kinds()...) {
+	if s.survivesOutage(&s.Lease, f.kinds()...) {
 		f.Outage = 0
 	}
-	return loses + s.phrase(f, "or") + "."
+	return s.phrase(f, "or")
 }
 
 func ifClause(condition string) string {
@@ -81,17 +89,11 @@ func ifClause(condition string) string {
 	return ", if " + condition
 }
 
-// lateRetry explains retriesTooLate.
-func (s *Survival) lateRetry() string {
-	return "Before " + s.Lease.rules().ticksSince + ", a request that hangs and then fails can use up the deadline. " +
-		"Those versions need a deadline above " + Seconds(s.fault.Outage+s.Lease.Retry) + "."
-}
-
 // circumstances says when the lease is lost, if only some faults of the given length lose it.
 func (s *Survival) circumstances() string {
 	switch l := &s.Lease; {
-	case !s.Survives && s.survives(l, stalled):
-		return paragraph("The lease can be lost if requests fail at once, not if they wait for an answer.",
+	case !s.survives(l, s.fault.kinds()...) && s.survives(l, stalled):
+		return textutil.Paragraph("The lease can be lost if requests fail at once, not if they wait for an answer.",
 			l.rules().outageNote)
 	case l.Deadline > 0 && !s.survivesPause(l) && s.fault.Pause < l.outlives(l.worstMoment()):
 		return "The lease is lost only if the pause begins during a renewal request."
@@ -101,12 +103,27 @@ func (s *Survival) circumstances() string {
 	return ""
 }
 
-func (s *Survival) proposal() string {
-	fault := s.phrase(s.fault, "and")
-	if s.repeatsJob() {
-		fault = s.phrase(Fault{Pause: s.fault.Pause}, "")
+// introduction returns the sentence above the proposed settings.
+func (s *Survival) introduction() string {
+	switch isUnsafe := lockspec.Of(s).Headline != ""; {
+	case s.Lease.reserve() > 0 && (s.isJobOnly() || s.repeatsJob() && s.fault.Pause == 0):
+		return "These settings allow twice that time:"
+	case s.Lease.reserve() > 0:
+		return "These settings allow twice that time, and survive " + s.phrase(s.fault, "and") + ":"
+	case s.isJobOnly(), !isUnsafe && s.survives(&s.Lease, s.fault.kinds()...):
+		return "You need at least these settings:"
+	case isUnsafe && s.Survives:
+		return "They survive " + s.phrase(s.fault, "and") + ", but you need at least these values:"
+	case isUnsafe:
+		return "To prevent that and survive " + s.phrase(s.fault, "and") + ", use at least these values:"
 	}
+	return "You need at least these settings, which leave no headroom:"
+}
+
+func (s *Survival) proposal() string {
 	switch {
+	case s.Proposed != nil:
+		return s.introduction()
 	case s.defaults != nil:
 		return "The lease is renewed, so it need not be as long as the job. With the default lease of " +
 			Seconds(s.defaults.Lasts) + ", renewed every " + Span(s.defaults.Retry) + ", a takeover takes " +
@@ -116,23 +133,16 @@ func (s *Survival) proposal() string {
 		return "Fence does not model those retries, so it counts every outage as a risk. A short outage may do no harm."
 	case s.isHarmless():
 		return "Nobody can acquire or release the lock during the outage."
-	case s.Proposed != nil && s.Survives:
-		return "These are the shortest settings that prevent two leaders and keep your deadline:"
-	case s.Proposed != nil && s.Lease.reserve() > 0:
-		return "These settings survive " + fault + ", and allow twice the job's length:"
-	case s.Proposed != nil && s.Proposed.Lasts == s.Lease.Lasts:
-		return "The lease itself is long enough. These settings survive " + fault + ":"
-	case s.Proposed != nil:
-		return "You need at least the following settings to survive " + fault + ":"
-	case s.Survives && (s.condition(&s.Lease) != "" || s.repeatsJob()):
+	case s.isOverview():
+		return "To test a fault, add a flag such as --outages 45s or --pauses FILE."
+	case s.Survives && (s.condition() != "" || s.repeatsJob()):
 		return "No settings are proposed, because this risk is outside the model."
-	case s.Survives && s.retriesTooLate(&s.Lease):
-		return s.lateRetry() + " If several requests in a row can time out, give their total time as the outage."
-	case s.Survives && s.isJobOnly() && s.Lease.Retry > 0 && s.Lease.Lasts >= s.Lease.Section:
-		return "This job needs no change. A lease that is renewed need not be as long as the job."
+	case s.Survives && lockspec.Of(s).Corrected:
+		return "Your values are not used as you gave them, so check the corrections."
+	case s.Survives && lockspec.Of(s).Rows[0] != nil:
+		return "No timeout needs to change for that, unless a warning applies to you."
 	case s.Survives:
-		return "No timeout needs to change for the duration that you gave. If you did lose a lease, " +
-			"the fault was longer or had another cause."
+		return "No timeout needs to change."
 	case s.fault.Outage > 0 && s.Lease.usesKeepAlive():
 		return "No lease is long enough, because " + s.Lease.rules().keepAlive.name + " does not repeat a failed " +
 			"extension. To find a lease that covers the whole job, give --section."
@@ -155,40 +165,22 @@ func (l *Lease) alternative() string {
 		" while the job runs. To test that, add --retry " + textutil.Duration(l.Lasts/4) + "."
 }
 
-// overlapsOnRelease reports whether ReleaseOnCancel is off, and would allow two leaders if it were on.
-func (l *Lease) overlapsOnRelease() bool {
-	other := *l
-	other.ClientOption = l.behavior().Option
-	return other.overlaps() && other.releaseWait() > l.releaseWait()
-}
-
-// releaseWarning returns a warning if turning on ReleaseOnCancel would allow two leaders, and "" otherwise. The
-// subject is a plural phrase that names the settings, such as "the proposed settings".
-func (l *Lease) releaseWarning(subject string) string {
-	if !l.overlapsOnRelease() {
-		return ""
-	}
-	return "If your code sets ReleaseOnCancel, " + subject + " allow two leaders at once. " +
-		"To get safe settings, add --client-option " + l.behavior().Option + "."
-}
-
 func (s *Survival) notes() []string {
-	l, advised := &s.Lease, cmp.Or(s.Proposed, &s.Lease)
-	all := []string{l.extension()}
-	if l.MaxSection > 0 {
-		all = append(all, l.Overview()[0]+" A consumer that hangs keeps its partitions for "+Span(l.MaxSection)+".")
+	l := &s.Lease
+	all := []string{s.circumstances(), l.extension()}
+	switch p := s.Proposed; {
+	case p != nil:
+		all = []string{s.circumstances(), p.instructions(), p.price(l, p.typicalTakeover(), l.typicalTakeover())}
+	case s.isOverview():
+	case l.MaxSection > 0:
+		all = append(all, "A consumer that hangs keeps its partitions for "+Span(l.MaxSection)+".")
+	case s.isJobOnly() && l.Retry > 0 && l.Lasts >= l.Section:
+		all = append(all, "A lease that is renewed need not be as long as the job.")
+	case s.Survives && !s.isJobOnly():
+		all = append(all, "If you did lose a lease, the fault was longer or had another cause.")
 	}
-	if p := s.Proposed; p != nil {
-		all = []string{p.instructions(), p.price(l, p.typicalTakeover(), l.typicalTakeover())}
-		if condition := s.condition(p); condition != "" {
-			all = append(all, "These settings work only if "+condition+".")
-		}
-		if s.retriesTooLate(p) && s.fault.Outage+p.Retry > p.Deadline { // a tie is only a lack of headroom
-			all = append(all, s.lateRetry())
-		}
-		if !s.Survives && l.reserve() == 0 {
-			all = append(all, "These settings leave no headroom, so ask about the longest fault you expect.")
-		}
+	if s.isOverview() {
+		all = append(all, textutil.Paragraph(l.survivedFaults()...))
 	}
 	assumed := []string{l.client()}
 	if s.isLong && l.Section > 0 && !l.Served {
@@ -198,11 +190,10 @@ func (s *Survival) notes() []string {
 		assumed = append(assumed, "The pause is assumed to add to the job, which then takes "+
 			timetext.Exact(l.Section+s.fault.Pause)+".")
 	}
-	if l.suspends() {
+	if l.suspends() && !s.isOverview() {
 		assumed = append(assumed, l.suspensions())
 	}
-	options := cmp.Or(advised.releaseWarning("these settings"), advised.behavior().Assumes)
-	assumed = append(assumed, l.behavior().FatalErrors, options, l.assumedTakeover())
-	all = append(all, l.alternative(), paragraph(assumed...))
-	return sliceutil.Where(all, func(text string) bool { return text != "" })
+	assumed = append(assumed, cmp.Or(s.Proposed, l).behavior().Assumes, l.assumedTakeover())
+	details := lockspec.Of(s).Stated.Details()
+	return nonEmpty(append(all, l.alternative(), details, l.tips(), textutil.Paragraph(assumed...)))
 }

@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"fence/fencekit/frame"
+	"fence/internal/lockspec"
 	"fence/internal/testenv"
 )
 
@@ -26,8 +28,8 @@ func TestSurvive(t *testing.T) {
 		{"kubernetes", defaults, Fault{Outage: 9 * s, OutageKind: "hold"}, true, 0, 0},
 		{"kubernetes", defaults, Fault{Pause: 13 * s}, false, 17 * s, 14 * s},
 		{"kubernetes", defaults, Fault{Pause: 60 * s, Outage: 45 * s}, false, 64 * s, 61 * s},
-		{"kubernetes", releases, Fault{Outage: s}, true, 18 * s, 10 * s},
-		{"kubernetes", releases, Fault{Outage: 45 * s}, false, 74 * s, 47 * s},
+		{"kubernetes", releases, Fault{Outage: s}, true, 23 * s, 10 * s},
+		{"kubernetes", releases, Fault{Outage: 45 * s}, false, 97 * s, 47 * s},
 		{"openshift", defaults, Fault{Outage: 45 * s}, true, 241 * s, 107 * s},
 		{"patroni", func(l *Lease) { l.Deadline = 40 * s }, Fault{Outage: 45 * s}, false, 106 * s, 48 * s},
 		{"zookeeper", defaults, Fault{Outage: 35 * s, OutageKind: "failover"}, true, 0, 0},
@@ -68,15 +70,15 @@ func TestSurvivalAssumptions(t *testing.T) {
 		want   bool
 	}{
 		{"kubernetes", Fault{Outage: 7 * second}, false},
-		{"kubernetes", Fault{Outage: 8 * second}, true},
-		{"kubernetes", Fault{Outage: 8 * second, OutageKind: "hold"}, false},
+		{"kubernetes", Fault{Outage: 45 * second}, true}, // the proposal
+		{"kubernetes", Fault{Outage: 45 * second, OutageKind: "hold"}, false},
 		{"redlock", Fault{Outage: second}, true},
 		{"redlock", Fault{Pause: second}, false},
 		{"redisson", Fault{Outage: second}, true},
 		{"shedlock", Fault{Outage: second}, false},
 	} {
-		s := Survival{Lease: preset(t, c.system), fault: c.fault}
-		if got := s.assumption(&s.Lease); (got != "") != c.want {
+		rows := lockspec.Of(frame.Must(new(preset(t, c.system)).Survive(c.fault))).Rows
+		if got := rows[len(rows)-1].Requires(); (got != "") != c.want {
 			t.Errorf("%+v: got %q", c, got)
 		}
 	}
@@ -95,7 +97,7 @@ func TestDefaultsAreOfferedOnlyIfTheySuffice(t *testing.T) {
 
 func TestSurviveRefusesAnInvalidFault(t *testing.T) {
 	l := preset(t, "etcd")
-	for _, f := range []Fault{{}, {Pause: -second, Outage: second}, {Pause: never}, {Outage: second, OutageKind: "x"}} {
+	for _, f := range []Fault{{Pause: -second, Outage: second}, {Pause: never}, {Outage: second, OutageKind: "x"}} {
 		if _, err := l.Survive(f); err == nil {
 			t.Errorf("%+v: no error", f)
 		}

@@ -18,7 +18,7 @@ func dynamoDB() *system {
 			Token: "The lock provides no fencing token: its record version number is random." + ownToken,
 		},
 		behavior: lockspec.Behavior{
-			Version: "the DynamoDB lock client 1.4.0",
+			Version: "the DynamoDB lock client 1.4.0", Client: "DynamoDB's client",
 			Loss:    lockspec.Loss{Patience: wholeLease, DropsExpired: true}, // sendHeartbeat tests isExpired
 			Assumes: "holdLockOnServiceUnavailable is assumed to be off, and the SDK's own retries are not counted.",
 			// By default acquireLock gives up after the lease plus 1 s, and its next call times the record anew.

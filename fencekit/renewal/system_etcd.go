@@ -19,7 +19,7 @@ func etcd() *system {
 			Token: "Use the create revision of the lock's key as the fencing token: it rises with each holder.",
 		},
 		behavior: lockspec.Behavior{
-			Version: "etcd 3.6.4",
+			Version: "etcd 3.6.4", Client: "etcd's Go client",
 			// sendKeepAliveLoop wakes every retryConnWait, and deadlineLoop every second.
 			Requests: lockspec.Requests{Retry: 500 * time.Millisecond, Lag: 500 * time.Millisecond},
 			Loss:     lockspec.Loss{Patience: wholeLease, Notice: lockspec.Range{Max: second}},
@@ -39,7 +39,7 @@ func etcd() *system {
 			}
 		},
 		paste:       one("concurrency.WithTTL(LEASE)", inSeconds),
-		unseen:      "Do not set a timeout on the session's context: renewals stop when it ends.",
+		tips:        "Do not set a timeout on the session's context: renewals stop when it ends.",
 		outageNote:  "Nothing is renewed while etcd has no leader, as in an election or without a majority.",
 		destination: "Pass this option to concurrency.NewSession.",
 	}

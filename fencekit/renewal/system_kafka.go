@@ -22,7 +22,7 @@ func kafka() *system {
 				"Send it as the fencing token with other writes.",
 		},
 		behavior: lockspec.Behavior{
-			Version: "Kafka's Java client of October 2024",
+			Version: "Kafka's Java client of October 2024", Client: "Kafka's Java client",
 			// These are request.timeout.ms and retry.backoff.max.ms in ConsumerConfig.
 			Requests: lockspec.Requests{Timeout: 30 * second, Retry: second},
 			// The others learn of an expiry with their next heartbeat. onGroupLoaded restarts all sessions.
@@ -34,13 +34,13 @@ func kafka() *system {
 		},
 		longest: 30 * time.Minute, maxSection: longestIntSetting,
 		limitName: "the brokers' default group.max.session.timeout.ms, which you can raise",
-		requires: func(l *Lease) (string, time.Duration) {
-			if brokersRefuse(l) {
-				return "the brokers allow this session timeout", 0
-			}
-			return "", 0
-		},
-		unseen: "KafkaJS has no background heartbeats and no max.poll.interval.ms: call heartbeat() within every " +
+		needs:     kafkaLimit,
+		variants:  []variant{consumerProtocol()},
+		jobName:   "batch",
+		hazards: []hazard{{applies: dependsOnJob, Risk: lockspec.Risk{Name: "whole-poll", Severity: lockspec.MayLose,
+			Text:   "The time of a batch must cover a whole poll, by default up to 500 records.",
+			Remedy: "For a shorter batch, lower max.poll.records."}}},
+		tips: "KafkaJS has no background heartbeats and no max.poll.interval.ms: call heartbeat() within every " +
 			"sessionTimeout. Any rebalance can move partitions, so make processing safe to repeat.",
 		destination: "These are properties of the consumer. With group.protocol=consumer only the last is allowed, " +
 			"and the brokers set the others.",
@@ -54,12 +54,6 @@ func kafka() *system {
 		},
 		// three heartbeats, as its manual asks
 		shortest: func(l *Lease) time.Duration { return max(6*time.Second, 3*l.Retry) },
-		grant: func(l *Lease, changed *lines) {
-			if brokersRefuse(l) {
-				changed.add("By default the brokers refuse a session of %v. They allow 6 s "+
-					"(group.min.session.timeout.ms) to 30 min (group.max.session.timeout.ms).", l.Lasts)
-			}
-		},
 		paste: func(l *Lease) []string {
 			return []string{"session.timeout.ms=" + inMillis(l.Lasts), "heartbeat.interval.ms=" + inMillis(l.Retry),
 				"max.poll.interval.ms=" + inMillis(l.MaxSection)}
@@ -67,4 +61,29 @@ func kafka() *system {
 	}
 }
 
-func brokersRefuse(l *Lease) bool { return l.Lasts < 6*time.Second || l.Lasts > 30*time.Minute }
+func kafkaLimit(l *Lease) outsideLimit {
+	if l.Lasts >= 6*time.Second && l.Lasts <= 30*time.Minute {
+		return outsideLimit{}
+	}
+	return outsideLimit{requires: "the brokers allow this session timeout",
+		text: "By default the brokers refuse a session of " + Seconds(l.Lasts) + ". They allow 6 s " +
+			"(group.min.session.timeout.ms) to 30 min (group.max.session.timeout.ms)."}
+}
+
+// consumerProtocol has the defaults of GroupCoordinatorConfig.java.
+func consumerProtocol() variant {
+	const session, heartbeat = 45 * second, 5 * second
+	return variant{
+		name: "consumer-protocol", when: "with group.protocol=consumer",
+		change: func(s *system) {
+			s.grant = func(l *Lease, _ *lines) { l.Lasts, l.Retry = session, heartbeat }
+		},
+		remedy: func(l *Lease) string {
+			return "There, the brokers need group.consumer.session.timeout.ms=" +
+				inMillis(l.Lasts+max(0, heartbeat-l.Retry)) + "."
+		},
+		requires: "the group uses the classic protocol",
+		detail: "With group.protocol=consumer, the brokers set a session of 45 s and a heartbeat of 5 s. " +
+			"Above 60 s, also raise their group.consumer.max.session.timeout.ms.",
+	}
+}

@@ -23,6 +23,13 @@ func kubernetes() *system {
 		Token: noLeaseToken,
 	}
 	s.behavior.Measured = true
+	s.variants = append(s.variants, variant{
+		name: "release-on-cancel", mark: "ReleaseOnCancel",
+		when:   "with ReleaseOnCancel, or in kube-scheduler", // makeLeaderElectionConfig always sets it
+		change: func(s *system) { releaseOnCancel(&s.behavior) },
+		detail: "With ReleaseOnCancel, a leader that is cut off works on while it tries to release the lease, for up " +
+			"to one more deadline. A request timeout, as in kube-scheduler, can halve that wait.",
+	})
 	return s
 }
 
@@ -38,11 +45,20 @@ func clientGo(format string, write func(time.Duration) string, destination strin
 			Version:  "client-go 0.34 to 0.37",
 			Requests: lockspec.Requests{TimeoutOf: "deadline", TimeoutDivisor: 2}, // resourcelock.NewFromKubeconfig
 			Loss:     lockspec.Loss{Patience: wholeLease},
-			Assumes:  "ReleaseOnCancel is assumed to be off. If it is on, use the client option release-on-cancel.",
-			Option:   "release-on-cancel",
-			Apply:    releaseOnCancel,
+			Client:   "client-go 0.34",
+			Assumes: "ReleaseOnCancel is assumed to be off. If it is on, as in kube-scheduler, " +
+				"use the client option release-on-cancel.",
+			MixedLeases: "Before client-go 0.27, each replica goes by its own lease, so two replicas can lead at once.",
+			Option:      "release-on-cancel",
+			Apply:       releaseOnCancel,
 		},
-		ticksSince:  "client-go 0.32", // PollUntilContextTimeout replaced PollImmediateUntil
+		variants: []variant{{
+			name: "old-client-go", when: "before client-go 0.32", // PollUntilContextTimeout replaced PollImmediateUntil
+			change:   func(s *system) { s.restsAfterFailure = true },
+			requires: "you use client-go 0.32 or later",
+			detail: "Before 0.32, client-go waits a whole retry period after a request that hangs and then fails. " +
+				"If several requests in a row can time out, give their total time as the outage.",
+		}},
 		destination: destination,
 		checkNote:   "Your code cannot check the lease if it uses controller-runtime or library-go.",
 		describes:   func(l *Lease) bool { return l.Deadline > 0 && l.Retry > 0 }, // NewLeaderElector refuses 0
@@ -68,5 +84,5 @@ func clientGo(format string, write func(time.Duration) string, destination strin
 // releaseOnCancel follows LeaderElector.renew, which calls release before Run cancels the leader's context.
 func releaseOnCancel(b *lockspec.Behavior) {
 	b.ReleasesFirst = true
-	b.Assumes = ""
+	b.Client, b.Assumes = "client-go and ReleaseOnCancel", ""
 }

@@ -17,5 +17,7 @@ func openShift() *system {
 	s.behavior.Version = "library-go of August 2026"
 	s.behavior.TimeoutDivisor = 1 // pkg/controller/controllercmd/builder.go
 	releaseOnCancel(&s.behavior)  // ToLeaderElectionWithLease always sets it
+	s.behavior.Client = "library-go"
+	s.behavior.ApplyWith = "Set them in the code, not in the --config file."
 	return s
 }

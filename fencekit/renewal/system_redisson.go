@@ -20,7 +20,7 @@ func redisson() *system {
 				"unless Redis loses its counter in a failover.",
 		},
 		behavior: lockspec.Behavior{
-			Version: "Redisson 3.52.0",
+			Version: "Redisson 3.52.0", Client: "Redisson 3.52",
 			// In BaseConfig, retryDelay is 0.5 to 1 s for the first repeat, and then 1 to 2 s: at least 3.5 s in all.
 			Requests: lockspec.Requests{Timeout: 3 * second, Repeats: 4, RepeatAfter: 3500 * time.Millisecond / 4},
 			Waiting:  lockspec.Woken, // RedissonLock.lock waits for a message or the key's TTL
@@ -32,13 +32,16 @@ func redisson() *system {
 		destination: "Call this on the Config before Redisson.create. It applies only to locks taken without a " +
 			"leaseTime.",
 		keptIf: redisKeepsKeys,
-		requires: func(l *Lease) (string, time.Duration) {
-			if l.Lasts < time.Second { // ServiceManager.initTimer; see redisson/redisson#3429
-				return "renewals are on time; Redisson's timer can be 100 ms late", 0
+		needs: func(l *Lease) outsideLimit {
+			if l.Lasts >= time.Second {
+				return outsideLimit{}
 			}
-			return "", 0
+			return outsideLimit{requires: "renewals are on time", // initTimer; see redisson/redisson#3429
+				text: "Redisson's timer can be 100 ms late, which can lose a lease below 1 s."}
 		},
-		unseen: "A Redis failover can also lose the lock. Before Redisson 3.44, one failed renewal can lose it. " +
-			"A lock with a leaseTime is never renewed. Protect writes with a fence.",
+		hazards: []hazard{lostKeys(), {applies: func(_ *Lease, c concern) bool { return c.outage },
+			Risk: lockspec.Risk{Name: "old-redisson", Severity: lockspec.MayLose,
+				Text: "Before Redisson 3.44, one failed renewal can lose the lock."}}},
+		tips: "A lock with a leaseTime is never renewed.",
 	}
 }

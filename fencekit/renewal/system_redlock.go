@@ -8,6 +8,12 @@ import (
 
 const redisKeepsKeys = "Redis keeps its keys"
 
+func lostKeys() hazard {
+	return hazard{Risk: lockspec.Risk{Name: "lost-keys", Severity: lockspec.MayOverlap, Mark: "lost keys",
+		Text: "If Redis loses its keys, two clients can hold the lock.", Remedy: useAFence, Requires: redisKeepsKeys,
+		Detail: "Redis can lose keys in a restart or a failover."}}
+}
+
 // redlock follows NewMutex in redsync.go of redsync 4.13.0.
 func redlock() *system {
 	return &system{
@@ -16,11 +22,11 @@ func redlock() *system {
 			Lease:  Lease{Lasts: 8 * second, Section: 2 * second, Look: every("uniform(50ms,250ms)"), Redlock: true},
 			Source: github + "go-redsync/redsync/blob/01d5d90fdc6530128c4996881050e40e972b70ae/redsync.go",
 			Note: "Nothing is renewed unless the program extends the lock. Use --section to say how long the lock " +
-				"is held. The preset's 2 s is only an example.",
+				"is held.",
 			Token: noToken,
 		},
 		behavior: lockspec.Behavior{
-			Version:  "redsync 4.13.0",
+			Version: "redsync 4.13.0", Client: "redsync 4.13",
 			Requests: lockspec.Requests{TimeoutOf: "lease", TimeoutDivisor: 20}, // Lock's timeoutFactor
 			// Until, if the program extends the lock
 			Loss:       lockspec.Loss{Patience: wholeLease},
@@ -34,8 +40,8 @@ func redlock() *system {
 		destination: "Pass this option to NewMutex.",
 		shortest:    func(*Lease) time.Duration { return 3 * time.Millisecond }, // a shorter lock is never valid
 		keptIf:      redisKeepsKeys,
-		unseen: "The figures do not cover a restart or failover in which Redis loses its keys. " +
-			"Keep a crashed server down for longer than your longest lease.",
-		extenders: "Some clients, such as RedLock.net, extend the lock by themselves; for those, give --retry.",
+		hazards:     []hazard{lostKeys()},
+		tips:        "Keep a crashed server down for longer than your longest lease.",
+		extenders:   "Some clients, such as RedLock.net, extend the lock by themselves; for those, give --retry.",
 	}
 }

@@ -16,32 +16,31 @@ func shedLock() *system {
 			Lease:  Lease{Lasts: 600 * second, Section: 120 * second, Look: every("1m")},
 			Source: github + "lukas-krecan/ShedLock/blob/00bc847746081aa9556666eaec262fb502baebfa/README.md",
 			Note: "ShedLock has no default for lockAtMostFor, so the preset uses 10 min, as ShedLock's README " +
-				"does. Use --section to say how long the task takes. The preset's 2 min is only an example. " +
+				"does. Use --section to say how long the task takes. " +
 				"For KeepAliveLockProvider, set --retry to half of --lease, which must be at least 30 s.",
 			Token: noToken,
 		},
 		behavior: lockspec.Behavior{
-			Version:    "ShedLock 7.9",
+			Version: "ShedLock 7.9", Client: "ShedLock 7.9",
 			Loss:       lockspec.Loss{Patience: wholeLease},
 			Service:    lockspec.Service{Stamps: true},
 			TakeoverIf: "the task is scheduled every minute",
 		},
 		keepAlive: provider,
-		unseen:    "A node whose clock is ahead takes the lock early; with JDBC, usingDbTime() prevents that.",
-		grant: func(l *Lease, changed *lines) {
-			if l.Retry != l.Lasts/time.Duration(provider.renewals) {
-				return
-			}
-			l.Renewals = provider.renewals
-			if l.Lasts < provider.shortest {
-				changed.add("%s throws an exception if lockAtMostFor is below %v.", provider.name, provider.shortest)
+		hazards: []hazard{{Risk: lockspec.Risk{Name: "clock-ahead", Severity: lockspec.MayOverlap, Mark: "clock skew",
+			Text:   "If a node's clock is ahead, it takes the lock early, so two workers can run at once.",
+			Remedy: "With JDBC, call usingDbTime()."}}},
+		grant: func(l *Lease, _ *lines) {
+			if l.Retry == l.Lasts/time.Duration(provider.renewals) {
+				l.Renewals = provider.renewals
 			}
 		},
-		requires: func(l *Lease) (string, time.Duration) {
-			if l.usesKeepAlive() && l.Lasts < provider.shortest {
-				return "your own code extends it", 0
+		needs: func(l *Lease) outsideLimit {
+			if !l.usesKeepAlive() || l.Lasts >= provider.shortest {
+				return outsideLimit{}
 			}
-			return "", 0
+			return outsideLimit{requires: "your own code extends it",
+				text: provider.name + " refuses a lockAtMostFor below " + Seconds(provider.shortest) + "."}
 		},
 		shortest: func(l *Lease) time.Duration {
 			if l.usesKeepAlive() {

@@ -24,7 +24,7 @@ func sqs() *system {
 				"Keep the number that the increment returns, and send that same number with every write.",
 		},
 		behavior: lockspec.Behavior{
-			Version:    "Celery's kombu 5.6.2",
+			Version: "Celery's kombu 5.6.2", Client: "Celery on SQS",
 			Loss:       lockspec.Loss{Patience: wholeLease},
 			Assumes:    "The task is assumed to have acks_late.",
 			TakeoverIf: "another worker is idle",
@@ -41,7 +41,12 @@ func sqs() *system {
 			"# An existing queue keeps its old timeout, so also set VisibilityTimeout=LEASE", inSeconds),
 		destination: "This goes into Celery's configuration.",
 		extendCall:  "call ChangeMessageVisibility",
-		unseen: "A job runs again if all of boto3's attempts to delete its message fail, and SQS can deliver any " +
-			"message twice. Make the job safe to repeat.",
+		hazards: []hazard{{Risk: lockspec.Risk{Name: "redelivery", Severity: lockspec.MayOverlap, Mark: "redelivery",
+			Text:   "SQS can deliver any job twice, so two workers can run it.",
+			Remedy: useAFence,
+			Detail: "A job also runs again if all of boto3's attempts to delete its message fail. " +
+				"Make the job safe to repeat."},
+		}, {applies: dependsOnJob, Risk: lockspec.Risk{Name: "waiting-job", Severity: lockspec.MayLose,
+			Text: "A job's length includes its wait in the worker, such as for its eta."}}},
 	}
 }

@@ -24,7 +24,7 @@ func zooKeeper() *system {
 			Token: "Use the czxid of the lock's node as the fencing token: it rises with each holder.",
 		},
 		behavior: lockspec.Behavior{
-			Version:  "Curator 5.4.0",
+			Version: "Curator 5.4.0", Client: "Curator 5.4",
 			Requests: lockspec.Requests{Retry: second},
 			// readTimeout is two thirds of the session. To reconnect, the client sleeps 100 ms in cleanup, up to 1 s in
 			// startConnect, and 1 s in StaticHostProvider.next once it has tried all addresses. The program is told
@@ -53,19 +53,12 @@ func zooKeeper() *system {
 			return ""
 		},
 		shortest: func(*Lease) time.Duration { return 4 * time.Second },
-		unseen: "By default, LeaderLatch and LeaderSelector give up at any disconnect, whatever the timeout. " +
-			"SessionConnectionStateErrorPolicy prevents that. Use the timeout that the client logs as negotiated. " +
+		hazards: []hazard{{Risk: lockspec.Risk{Name: "error-policy", Severity: lockspec.MayLose,
+			Text:   "By default, LeaderLatch and LeaderSelector give up at any disconnect.",
+			Remedy: "Use SessionConnectionStateErrorPolicy."}}},
+		tips: "Use the timeout that the client logs as negotiated. " +
 			"A disconnect may be logged two thirds of a timeout late, so add that time to the fault.",
-		requires: func(l *Lease) (string, time.Duration) {
-			switch {
-			case l.Lasts > longestCuratorSession:
-				return "Curator has the fix apache/curator#1249 and maxSessionTimeout is raised", 0
-			case l.Lasts > mostSession:
-				return "maxSessionTimeout is raised", mostSession
-			}
-			return "", 0
-		},
-		grant: warnOfSessionLimits,
+		needs: sessionLimit,
 		paste: func(l *Lease) []string {
 			out := []string{"CuratorFrameworkFactory.builder().sessionTimeoutMs(" + inMillis(l.Lasts) + ")"}
 			if l.Lasts > mostSession {
@@ -76,24 +69,27 @@ func zooKeeper() *system {
 	}
 }
 
-// warnOfSessionLimits says where the client or the servers would change the session timeout.
-func warnOfSessionLimits(l *Lease, changed *lines) {
+// sessionLimit says where the client or the servers would change the session timeout.
+func sessionLimit(l *Lease) outsideLimit {
+	needs := "A session of " + Seconds(l.Lasts) + " needs "
+	switch {
+	case l.Lasts < 4*time.Second:
+		return outsideLimit{text: "By default, the servers raise a session to 4 s.",
+			remedy: needs + "minSessionTimeout=" + inMillis(l.Lasts) + "."}
+	case l.Lasts <= mostSession:
+		return outsideLimit{}
+	}
+	limit := outsideLimit{requires: "maxSessionTimeout is raised", otherwise: mostSession,
+		text:   "By default, the servers cut a session to 40 s, without an error.",
+		remedy: needs + "maxSessionTimeout=" + inMillis(l.Lasts) + "."}
 	if l.Lasts > longestCuratorSession {
 		overflowed := time.Duration(int32(100*l.Lasts.Milliseconds())/100) * time.Millisecond
-		changed.add("Curator before apache/curator#1249 (2025) overflows an int, and ends this session "+
-			"after %v without a connection. Upgrade it, or stay below 5.9 h.", max(0, overflowed))
+		limit.requires, limit.otherwise = "Curator has the fix apache/curator#1249 and "+limit.requires, 0
+		limit.text += " Curator before apache/curator#1249 (2025) overflows an int, and ends this session after " +
+			Seconds(max(0, overflowed)) + " without a connection."
+		limit.remedy += " Upgrade Curator, or stay below 5.9 h."
 	}
-	switch {
-	case l.Lasts > mostSession:
-		changed.add("A session of %v needs maxSessionTimeout=%s on the servers. By default they cut it to "+
-			"%v, without an error; "+
-			"the figures assume that you raise that limit.",
-			l.Lasts, inMillis(l.Lasts), mostSession)
-	case l.Lasts < 4*time.Second:
-		changed.add("A session of %v needs minSessionTimeout=%s on the servers. By default they raise it to "+
-			"4 s.",
-			l.Lasts, inMillis(l.Lasts))
-	}
+	return limit
 }
 
 const (

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"fence/internal/lockspec"
+	"fence/internal/textutil"
 )
 
 // A system is the one description of a real lock system. Each is in a file system_NAME.go, with the source of each
@@ -28,27 +29,28 @@ type system struct {
 	maxSection      time.Duration
 	limitName       string // what sets longest
 
-	// requires returns what a lease needs besides the client's settings, or "", and how long it lasts without that.
-	requires   func(*Lease) (condition string, otherwise time.Duration)
+	needs      func(*Lease) outsideLimit
+	variants   []variant
+	hazards    []hazard
 	redelivers bool   // a job runs again if its release fails
 	keptIf     string // what any lease needs to survive an outage
-	// ticksSince is the first version of the client that counts the retry period from the start of a failed request.
-	ticksSince string
+	// restsAfterFailure means that the retry period counts from the end of a failed request, and not from its start.
+	restsAfterFailure bool
 
 	paste       func(*Lease) []string
 	destination string              // where the pasted lines go
 	describes   func(*Lease) bool   // false for a lease that flags have made into one of another kind; nil is true
 	rejects     func(*Lease) string // why a value is out of its range, or ""
 
-	// The system's names for the deadline and the retry period. They are empty if the generic names are clear.
-	deadlineName, retryName string
-	// safeTTL returns the shortest safe lease. It is set only for Patroni, whose older versions do not apply grant.
+	// The system's names for the settings, and for a section. They are empty if the generic names are clear.
+	leaseName, deadlineName, jobName string
+	// safeTTL returns the shortest safe lease, if the system has a rule for that.
 	safeTTL func(*Lease) time.Duration
 
 	notices    time.Duration // how long a holder with a deadline goes on after a pause, if not for its deadline
 	worker     string        // the process that does the work, if another process holds the lease
 	relations  func(*Lease, *lines)
-	unseen     string     // what loses its lease whatever the timeouts, and the remedy
+	tips       string     // sentences on other clients and on mistakes in their use
 	checkNote  string     // a sentence on what prevents an expiry check before each write
 	keepAlive  *keepAlive // nil if the system has none
 	extendCall string     // what a program does to extend a lease that the library does not renew
@@ -56,12 +58,20 @@ type system struct {
 	outageNote string     // a sentence on what counts as an outage
 }
 
-// caveats returns sentences on what the settings do not show, or "".
-func (l *Lease) caveats() string {
+// An outsideLimit is what a lease needs besides the client's settings. Its zero value is nothing.
+type outsideLimit struct {
+	requires  string // a clause such as "maxSessionTimeout is raised"
+	text      string // sentences on what happens otherwise
+	remedy    string
+	otherwise time.Duration // how long the lease then lasts; 0 if it does not work
+}
+
+// tips returns sentences on other clients and on mistakes in their use, or "".
+func (l *Lease) tips() string {
 	if l.Retry > 0 {
-		return l.rules().unseen
+		return l.rules().tips
 	}
-	return paragraph(l.rules().unseen, l.rules().extenders)
+	return textutil.Paragraph(l.rules().tips, l.rules().extenders)
 }
 
 // A keepAlive is an optional part of a library that renews a lease which is otherwise never renewed. A lease with its
@@ -87,12 +97,14 @@ func (s *system) leaseLimit() string {
 	return "a lease of " + Span(s.longestLease()) + " (" + cmp.Or(s.limitName, "the longest possible") + ")"
 }
 
-func (l *Lease) requirement() (condition string, otherwise time.Duration) {
-	if requires := l.rules().requires; requires != nil {
-		return requires(l)
+func (l *Lease) outsideLimit() outsideLimit {
+	if needs := l.rules().needs; needs != nil {
+		return needs(l)
 	}
-	return "", 0
+	return outsideLimit{}
 }
+
+func (l *Lease) jobName() string { return cmp.Or(l.rules().jobName, "job") }
 
 // client returns a sentence that names the modelled client, or "".
 func (l *Lease) client() string {

@@ -48,7 +48,7 @@ func (l *Lease) reserve() time.Duration {
 // propose finds the shortest settings whose upper limit of losses is within the target. Where the recordings cannot show that for any,
 // it finds the shortest that survive all that they have. It returns nil where no settings will do.
 func (a *Advice) propose() *trial {
-	today, canShow := new(a.Lease), a.canShow()
+	today, canShow := a.given.uncut(), a.canShow()
 	if a.outages.records != nil {
 		today.tolerateErrors()
 	}
@@ -139,11 +139,11 @@ func (l *Lease) lax(step time.Duration) *Lease {
 		l.MaxSection = l.rules().longestSection().Truncate(step)
 	}
 	if l.Deadline > 0 {
-		room := l.Lasts - l.Retry - l.Timeout - step
-		tooLong, _ := search(step, l.Lasts, room.Truncate(step), step, func(deadline time.Duration) bool {
-			return deadline+l.behavior().ReleaseWait(deadline) > room
-		})
-		l.Deadline = max(1, tooLong-step)
+		room := l.Lasts - l.Retry - l.Timeout - l.noticeDelay() - step
+		if l.behavior().ReleasesFirst {
+			room /= 2
+		}
+		l.Deadline = max(1, room.Truncate(step))
 		if most := l.rules().longestDeadline; most != nil {
 			l.Deadline = max(1, most(l))
 		}
@@ -159,7 +159,7 @@ func (l *Lease) sound() bool {
 	if shortest := l.rules().shortest; shortest != nil && l.Lasts < shortest(l) {
 		return false
 	}
-	granted, _ := l.InForce()
+	granted, _ := l.granted()
 	return granted.Lasts == l.Lasts && granted.Deadline == l.Deadline && granted.Retry == l.Retry &&
 		!l.overlaps() && !l.outlasted()
 }

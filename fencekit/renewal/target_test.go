@@ -52,26 +52,3 @@ func TestProposalForAFixedSectionLeavesRoom(t *testing.T) {
 		}
 	}
 }
-
-func TestSafeDeadlineIsTheLongestWithoutAWarning(t *testing.T) {
-	pauses, err := recordings.LoadPauses("a", holding("pause_s\n20\n"), 1000*time.Hour)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, system := range []string{"kubernetes", "openshift", "patroni"} {
-		l := preset(t, system)
-		l.Lasts, l.Deadline, l.Retry = 200*time.Second, 195*time.Second, 10*time.Second
-		a, err := Question{Lease: l, WriteEvery: time.Second, Stops: []recordings.Stops{pauses}}.answer(500)
-		if err != nil {
-			t.Fatal(err)
-		}
-		l.Deadline, l.Retry = a.safeDeadline, a.Lease.Retry
-		if _, warnings := l.InForce(); len(warnings) > 0 {
-			t.Errorf("%s with a deadline of %v: %q", system, l.Deadline, warnings)
-		}
-		l.Deadline += time.Second
-		if _, warnings := l.InForce(); len(warnings) == 0 {
-			t.Errorf("%s: got %v, but %v is safe too", system, a.safeDeadline, l.Deadline)
-		}
-	}
-}

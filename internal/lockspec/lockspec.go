@@ -14,10 +14,13 @@ type Behavior struct {
 	Service
 
 	Version     string // of the source that was read, such as "Patroni 4.0.6"
+	Client      string // a short name for headlines, such as "client-go 0.34"
 	Measured    bool   // it was compared with the running system, and not only read from its source
 	Assumes     string // sentences on the client options that change the results of pauses and outages
 	FatalErrors string // a sentence on errors that end the lease at once, and are not modelled
 	TakeoverIf  string // a clause on what the time of a takeover assumes of the other clients
+	ApplyWith   string // a sentence on how to apply settings, if the obvious way silently fails
+	MixedLeases string // a sentence on why two can lead if the replicas have different leases
 
 	// Option names a client option that changes the behavior, and Apply makes the change.
 	Option string
@@ -38,15 +41,6 @@ type Requests struct {
 	RepeatAfter time.Duration
 }
 
-// ReleaseWait returns how long a holder that is cut off works on after a renewal deadline of the given length.
-func (b *Behavior) ReleaseWait(deadline time.Duration) time.Duration {
-	if !b.ReleasesFirst {
-		return 0
-	}
-	timeout := max(time.Second, deadline/time.Duration(b.TimeoutDivisor))
-	return min(timeout, deadline)
-}
-
 // Loss describes when a holder stops, and what it does then.
 type Loss struct {
 	// Patience is the part of the lease after which a holder without a renewal deadline stops, counted from its last
@@ -61,7 +55,8 @@ type Loss struct {
 	Watches        bool // the service tells it when the lease ends
 
 	// ReleasesFirst means that a holder that has missed its renewal deadline tries to release the lease before it tells
-	// the program. If the service does not answer, the work goes on for one more request timeout.
+	// the program. If the service does not answer, the work goes on for one more deadline. A request timeout would
+	// cut that short, but client-go's own example sets none.
 	ReleasesFirst bool
 
 	// A holder with a Reconnect time is only suspended when it stops. It tries to connect at such intervals for the
@@ -141,31 +136,14 @@ func (b *Behavior) With(option string) *Behavior {
 	return &changed
 }
 
-// A Mark lets a public struct that embeds it carry a Behavior without exporting it.
-type Mark struct{ behavior *Behavior }
+// A Mark lets a public struct that embeds it carry a value without exporting it. A lease carries its [Behavior], and an
+// answer its [Assessment].
+type Mark[T any] struct{ value *T }
 
-// NewMark returns a Mark that carries b.
-func NewMark(b *Behavior) Mark { return Mark{b} }
+// NewMark returns a Mark that carries a value.
+func NewMark[T any](value *T) Mark[T] { return Mark[T]{value} }
 
-func (m *Mark) carried() *Behavior { return m.behavior }
+func (m *Mark[T]) carried() *T { return m.value }
 
-// Of returns the Behavior that a value carries, or nil.
-func Of(value interface{ carried() *Behavior }) *Behavior { return value.carried() }
-
-// A Scope holds the sentences that even the shortest screen must show. renewal.Advice embeds it, so that other
-// packages can read them without a new exported field.
-type Scope struct{ unsafe, notCounted, cautions string }
-
-// NewScope returns a Scope with the results of [Unsafe], [NotCounted] and [Cautions].
-func NewScope(unsafe, notCounted, cautions string) Scope { return Scope{unsafe, notCounted, cautions} }
-
-func (s *Scope) scope() *Scope { return s }
-
-// Unsafe returns the headline for current settings that allow two leaders without a pause, or "" if they do not.
-func Unsafe(advice interface{ scope() *Scope }) string { return advice.scope().unsafe }
-
-// NotCounted returns the sentence that lists the faults which advice did not count.
-func NotCounted(advice interface{ scope() *Scope }) string { return advice.scope().notCounted }
-
-// Cautions returns the warnings about the settings that advice proposes, or "" if there are none.
-func Cautions(advice interface{ scope() *Scope }) string { return advice.scope().cautions }
+// Of returns the value that a struct carries, or nil.
+func Of[T any](carrier interface{ carried() *T }) *T { return carrier.carried() }

@@ -72,6 +72,12 @@ func Capitalize(text string) string {
 	return string(unicode.ToUpper(first)) + text[size:]
 }
 
+// Clause returns a sentence without its capital letter and its full stop. It must not begin with a name.
+func Clause(sentence string) string {
+	_, size := utf8.DecodeRuneInString(sentence)
+	return strings.ToLower(sentence[:size]) + strings.TrimSuffix(sentence[size:], ".")
+}
+
 // Contains reports whether text contains phrase as whole words, ignoring case: "P12 leaves" does not contain "P1".
 func Contains(text, phrase string) bool {
 	text, phrase = strings.ToLower(text), strings.ToLower(phrase)

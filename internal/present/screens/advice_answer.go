@@ -9,25 +9,21 @@ import (
 	"fence/fencekit/renewal"
 	"fence/internal/lockspec"
 	"fence/internal/ratetext"
+	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
 
-// leaseOwners has the possessive of each preset's system.
-var leaseOwners = map[string]string{"kubernetes": "Kubernetes'", "openshift": "OpenShift's", "etcd": "etcd's",
-	"redlock": "Redlock's", "redisson": "Redisson's", "consul": "Consul's", "zookeeper": "ZooKeeper's",
-	"dynamodb": "DynamoDB's", "shedlock": "ShedLock's", "kafka": "Kafka's", "patroni": "Patroni's"}
-
 // AdviceAnswer returns the first line of every form of advice, and the main doubt about it if there is one.
-func AdviceAnswer(p *renewal.Preset, a *renewal.Advice) (answer, doubt string) {
+func AdviceAnswer(a *renewal.Advice) (answer, doubt string) {
 	if a.Options[0].Lost.Estimate > 0 {
-		answer, doubt = lossAnswer(p, a)
+		answer, doubt = lossAnswer(a)
 	} else {
 		answer, doubt = noLossAnswer(a)
 		if suspensions := a.Options[0].StepDowns.Estimate; suspensions > 0 {
 			doubt = "The holder is suspended about " + ratetext.Often(suspensions) + ", and then goes on. " + doubt
 		}
 	}
-	if unsafe := lockspec.Unsafe(a); unsafe != "" {
+	if unsafe := lockspec.Of(a).Headline; unsafe != "" {
 		return unsafe, strings.TrimSpace(answer + " " + doubt)
 	}
 	return answer, doubt
@@ -38,7 +34,7 @@ func behaviorOf(l *renewal.Lease) *lockspec.Behavior {
 }
 
 // lossAnswer says how often a lease is lost.
-func lossAnswer(p *renewal.Preset, a *renewal.Advice) (answer, doubt string) {
+func lossAnswer(a *renewal.Advice) (answer, doubt string) {
 	now := a.Options[0]
 	rate := ratetext.Often(now.Lost.Estimate)
 	verb := " is lost about "
@@ -63,39 +59,53 @@ func lossAnswer(p *renewal.Preset, a *renewal.Advice) (answer, doubt string) {
 	if a.Target >= 0.5 && now.Lost.Estimate >= 0.5 { // both are rates per year
 		target = "; your target is " + ratetext.Times(a.Target)
 	}
-	lease := " lease of " + renewal.Seconds(a.Lease.Lasts)
+	lease, short := leaseNames(a)
 	if a.Lease.MaxSection > 0 { // either of two limits may be the one that is exceeded
-		lease = " lease"
+		lease = short
 	}
-	return fitting(cmp.Or(leaseOwners[p.Name], "The")+lease+verb+rate+target+".", "The"+lease+verb+rate+target+".",
-		"The lease"+verb+rate+target+".", "The"+lease+verb+rate+"."), doubt
+	return headline(a, lease+verb+rate+target, short+verb+rate+target, lease+verb+rate, short+verb+rate), doubt
+}
+
+// leaseNames returns a name for the current lease with its length, and one without.
+func leaseNames(a *renewal.Advice) (long, short string) {
+	short = "the lease"
+	if lockspec.Of(a).Corrected {
+		short = "the corrected lease"
+	}
+	return short + " of " + renewal.Seconds(a.Lease.Lasts), short
+}
+
+// headline states the first of the clauses that fits one line with the client's name, or else the last.
+func headline(a *renewal.Advice, clauses ...string) string {
+	if risks := lockspec.Of(a); risks.Headline == "" || risks.Corrected {
+		return fitting(sliceutil.Map(clauses, risks.WithClient)...)
+	}
+	return textutil.Capitalize(clauses[0]) + "." // it follows a headline that names the client
 }
 
 // noLossAnswer says what a recording without a loss shows.
 func noLossAnswer(a *renewal.Advice) (answer, doubt string) {
-	lease, high := "the lease of "+renewal.Seconds(a.Lease.Lasts), a.Options[0].Lost.High
+	lease, shortLease := leaseNames(a)
+	high := a.Options[0].Lost.High
 	switch {
 	case a.Doubts != nil || recordingDoubts(a) != nil:
-		return "The recording cannot show whether " + lease + " holds.",
+		return headline(a, "the recording cannot show whether "+lease+" holds", "the recording is inconclusive"),
 			"The lease survives every counted fault, but the recording may be incomplete."
 	case high == 0:
-		return textutil.Capitalize(lease) + " is long enough for the work, if the holder never pauses.", ""
+		return headline(a, lease+" fits the work, if the holder never pauses"), ""
 	}
 	hasPauses := len(a.Stops)+len(a.Recordings) > 0
-	what, short := "Nothing recorded", "is short"
+	what, short := "nothing recorded", "is short"
 	switch {
 	case !a.Lease.Work.IsZero():
 	case hasPauses && a.Outages == nil:
-		what, short = "No recorded pause", "covers only "+renewal.Span(a.Over)
+		what, short = "no recorded pause", "covers only "+renewal.Span(a.Over)
 	case !hasPauses:
-		what = "No recorded outage"
+		what = "no recorded outage"
 	}
-	answer = what + " is long enough to lose " + lease + "."
+	answer = headline(a, what+" is long enough to lose "+lease, what+" loses "+lease)
 	if a.Outages != nil && a.Lease.Retry > 0 && cmp.Or(a.OutageKind, "hold") == "hold" { // the other kind may lose it
-		answer = what + " loses " + lease + ", if requests wait in an outage."
-	}
-	if a.Outages != nil && behaviorOf(&a.Lease).FatalErrors != "" && cmp.Or(a.OutageKind, "hold") != "hold" {
-		answer = what + " loses " + lease + ", if its errors are retried."
+		answer = headline(a, what+" loses "+lease+", if requests wait", what+" loses "+shortLease+", if requests wait")
 	}
 	if high <= cmp.Or(a.Target, 1) {
 		return answer, "The recorded causes lose it at most " + ratetext.Often(high) + " (95 % confidence)."

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/renewal"
 	"fence/fencekit/trace"
+	"fence/internal/lockspec"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
@@ -16,21 +17,19 @@ import (
 )
 
 // survivalColumns are the columns of [renewal.Survival.Frame] that tables show after the option.
-var survivalColumns = []struct{ name, head string }{
-	{"lease_s", "lease"},
-	{"pause_limit_s", "longest\npause"},
-	{"hold_limit_s", "longest outage,\nrequests wait"},
-	{"lose_limit_s", "longest outage,\nrequests fail"},
-	{"leaderless_s", "takeover\nafter a crash"},
+var survivalColumns = []struct{ name, group, head string }{
+	{"lease_s", "", "lease"},
+	{"pause_limit_s", "", "longest\npause"},
+	{"hold_limit_s", "longest outage,", "requests\nwait"},
+	{"lose_limit_s", "longest outage,", "requests\nfail"},
+	{"leaderless_s", "", "crash\ntakeover"},
 }
 
-// survivalCells returns the headings and the rows of the table.
-func survivalCells(f frame.Frame) (head []string, rows [][]string) {
+// survivalCells returns the rows of the table.
+func survivalCells(f frame.Frame) [][]string {
 	v := views.Of(f)
-	head = []string{"option"}
-	rows = sliceutil.Map(v.Having(), func(i int) []string { return []string{v.Plain("option", i)} })
+	rows := sliceutil.Map(v.Having(), func(i int) []string { return []string{v.Plain("option", i)} })
 	for _, c := range survivalColumns {
-		head = append(head, c.head)
 		for i, seconds := range v.Numbers(c.name) {
 			d := time.Duration(math.Round(1000*seconds)) * time.Millisecond
 			text := renewal.Seconds(d)
@@ -47,46 +46,63 @@ func survivalCells(f frame.Frame) (head []string, rows [][]string) {
 			rows[i] = append(rows[i], text)
 		}
 	}
-	return head, rows
+	return rows
 }
 
 // Survival says whether a lease survives one fault, and which settings do. f is the frame of s.
-func Survival(p *renewal.Preset, s *renewal.Survival, f frame.Frame, command string) *document.Brief {
-	b := &document.Brief{Answer: s.Answer, Ran: p.Name + ", " + s.Lease.Phrase() + "; " + trace.Program,
-		More: "--all adds notes on the system. For losses per year, give a recording.", Command: command}
-	opening := append(warningLines(s.Warnings), document.Sentences(s.Proposal)...)
-	if s.Proposed != nil {
-		opening = append(opening, codeLines(s.Proposed.Settings())...)
+func Survival(s *renewal.Survival, f frame.Frame, command string) *document.Brief {
+	assessment := lockspec.Of(s)
+	risks, more := briefRisks(assessment, "details")
+	b := &document.Brief{Answer: s.Answer, Detail: s.Proposal, More: more, Command: command,
+		Ran: assessment.Settings + "; " + trace.Program}
+	listing := &document.Listing{Columns: []document.Column{{Head: "option", Left: true}}}
+	for _, c := range survivalColumns {
+		listing.Columns = append(listing.Columns, document.Column{Group: c.group, Head: c.head})
 	}
-	head, rows := survivalCells(f)
-	listing := &document.Listing{}
-	for i, text := range head {
-		listing.Columns = append(listing.Columns, document.Column{Head: text, Left: i == 0})
-	}
-	for _, row := range rows {
+	listing.Columns = append(listing.Columns, marksColumn)
+	for i, row := range survivalCells(f) {
 		cells := sliceutil.Map(row, func(text string) document.Cell { return document.Cell{Text: text} })
-		listing.Rows = append(listing.Rows, cells)
+		listing.Rows = append(listing.Rows, append(cells, marksCell(assessment.Rows[i])))
 	}
-	notes := document.Sentences(s.Notes...)
-	b.Body = []document.Block{opening, listing, notes}
-	if !b.FitsRequired() { // the notes could change the answer, so the table goes first
-		b.Body, b.More = []document.Block{opening, notes}, "--all compares the settings."
-	}
+	b.Body = []document.Block{settingLines(s.Proposed), risks, listing}
 	b.Scrolls = !b.FitsRequired()
 	return b
 }
 
-// SurvivalInFull is like [Survival] for the full form. LaTeX gets one table, with the rest in its notes.
+// SurvivalInFull is like [Survival] for the full form.
 func SurvivalInFull(p *renewal.Preset, s *renewal.Survival, f frame.Frame, format, command string) *document.Document {
-	t := &document.Table{Labels: 1, Command: command,
-		Caption: "Current settings: " + p.Title + ", " + s.Lease.Phrase() + ".",
-		Notes:   slices.Concat(s.Notes, []string{PresetNote(p)}),
+	t := &document.Table{Labels: 1, Command: command, Head: []string{"option"}, Rows: survivalCells(f),
 		Legend: "The lease survives pauses and outages shorter than those in the table. The table shows two kinds " +
 			"of outage. In one, requests wait until the outage ends. In the other, they fail at once. " +
 			"The takeover time is a median."}
-	t.Head, t.Rows = survivalCells(f)
-	t.Head = sliceutil.Map(t.Head, func(text string) string { return strings.ReplaceAll(text, "\n", " ") })
-	opening := slices.Concat([]string{s.Answer}, s.Warnings, []string{s.Proposal})
+	for _, c := range survivalColumns {
+		t.Head = append(t.Head, strings.Join(strings.Fields(c.group+" "+c.head), " "))
+	}
+	AddMarks(t, lockspec.Of(s).Rows)
+	return aroundTable(p, s, t, format)
+}
+
+// Promises returns the table of what the settings promise, as data files have it.
+func Promises(s *renewal.Survival) *document.Table {
+	risks := lockspec.Of(s).Rows[0]
+	return &document.Table{Labels: 2, Head: []string{"settings", "what they promise", "risks"},
+		Rows: sliceutil.Map(s.Lease.Promises(), func(row []string) []string { return append(row, risks.Names()) })}
+}
+
+// Guarantees is the full form of advice without a fault.
+func Guarantees(p *renewal.Preset, s *renewal.Survival, format, command string) *document.Document {
+	t := &document.Table{Labels: 2, Fit: true, Command: command, Head: []string{"settings", "what they promise"},
+		Rows: s.Lease.Promises(), Notes: []string{p.Token, "Defaults from " + p.Source}}
+	return aroundTable(p, s, t, format)
+}
+
+// aroundTable returns the full form of an answer with its table. LaTeX gets only the table, with the rest in its notes.
+func aroundTable(p *renewal.Preset, s *renewal.Survival, t *document.Table, format string) *document.Document {
+	risks := lockspec.Of(s)
+	t.Caption = "Current settings: " + p.Title + ", " + risks.Settings + "."
+	t.Caveats = risks.Stated.Sentences()
+	t.Notes = slices.Concat(s.Notes, []string{PresetNote(p)}, t.Notes)
+	opening := []string{s.Answer, s.Proposal}
 	var settings []string
 	if s.Proposed != nil {
 		settings = s.Proposed.Settings()

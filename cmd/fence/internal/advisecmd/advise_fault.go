@@ -14,10 +14,11 @@ import (
 	"github.com/spf13/pflag"
 
 	"fence/cmd/fence/internal/cli"
-	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/renewal"
+	"fence/internal/evidence"
 	"fence/internal/input/duration"
+	"fence/internal/lockspec"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
 	"fence/plots"
@@ -82,35 +83,45 @@ func (c *advise) completeLease(fs *pflag.FlagSet, l, preset *renewal.Lease) {
 	if preset.Deadline == 0 || l.Deadline < l.Lasts || l.Validate() == nil {
 		return
 	}
-	const warning = "Assumed: a %s of %s, because the default does not fit your %s. Give yours with --%[1]s."
+	assume := func(flag string, value time.Duration, given string) {
+		c.risks = append(c.risks, lockspec.Risk{Name: "assumed-" + flag, Severity: lockspec.Changed,
+			Text: fmt.Sprintf("A %s of %s is assumed, because the default does not fit your %s.",
+				flag, renewal.Seconds(value), given),
+			Remedy: "Give yours with --" + flag + "."})
+	}
 	switch {
 	case !fs.Changed("lease"):
 		l.Lasts += (l.Deadline - preset.Deadline + l.Retry - preset.Retry).Round(time.Second)
-		c.warnings = append(c.warnings, fmt.Sprintf(warning, "lease", renewal.Seconds(l.Lasts), "deadline"))
+		assume("lease", l.Lasts, "deadline")
 	case !fs.Changed("deadline") && l.Lasts > 0:
 		l.Deadline = (l.Lasts / 2).Truncate(time.Millisecond)
-		c.warnings = append(c.warnings, fmt.Sprintf(warning, "deadline", renewal.Seconds(l.Deadline), "lease"))
+		assume("deadline", l.Deadline, "lease")
 		if !fs.Changed("retry") && l.Validate() != nil {
 			l.Retry = (l.Deadline / 4).Truncate(time.Millisecond)
-			c.warnings = append(c.warnings, fmt.Sprintf(warning, "retry", renewal.Seconds(l.Retry), "lease"))
+			assume("retry", l.Retry, "lease")
 		}
 	}
 }
 
+// survival answers a question without a recording.
+func (c *advise) survival(l renewal.Lease, fault renewal.Fault) (*renewal.Survival, error) {
+	s, err := l.Survive(fault)
+	if err == nil {
+		lockspec.Of(s).Add(c.risks...)
+	}
+	return s, err
+}
+
 // survive writes whether a lease, which the flags have made from a preset, survives one fault.
 func (c *advise) survive(fs *pflag.FlagSet, p *renewal.Preset, l renewal.Lease, fault renewal.Fault) error {
-	if !fs.Changed("section") && l.LimitsWork() && l.Lasts > 0 && l.Section >= cmp.Or(l.MaxSection, l.Lasts) {
-		return errors.New("the answer depends on how long your longest job takes; give it, as in --section 20s")
-	}
 	c.completeLease(fs, &l, &p.Lease)
-	if fs.Changed("section") && l.Work.IsZero() && l.Section == p.Section { // so it is no longer an example
-		l.Work = dist.Must(dist.Constant(l.Section))
-	}
-	s, err := l.Survive(fault)
+	s, err := c.survival(withOwnSection(l, fs.Changed("section")), fault)
 	if err != nil {
 		return err
 	}
-	s.Warnings = append(c.warnings, s.Warnings...)
+	if g := &s.Lease; !fs.Changed("section") && g.LimitsWork() && g.Section >= cmp.Or(g.MaxSection, g.Lasts) {
+		return errors.New("the answer depends on how long your longest job takes; give it, as in --section 20s")
+	}
 	rows, err := s.Frame()
 	if err != nil {
 		return err
@@ -126,11 +137,15 @@ func (c *advise) survive(fs *pflag.FlagSet, p *renewal.Preset, l renewal.Lease, 
 	}
 	switch {
 	case c.o.WantsBrief():
-		return c.o.WriteBrief(screens.Survival(p, s, rows, c.a.CommandLine()))
+		return c.o.WriteBrief(screens.Survival(s, rows, c.a.CommandLine()))
 	case cli.IsPicture(c.o.Format()):
-		return c.o.WritePicture(takeoverChart(fault, rows))
+		chart, err := takeoverChart(fault, evidence.WithoutCaveats(rows))
+		if err == nil {
+			evidence.AddToFigure(chart, lockspec.Of(s).Stated.Sentences())
+		}
+		return c.o.WritePicture(chart, err)
 	case c.o.IsData():
-		c.a.RemarkEach(slices.Concat([]string{s.Answer}, s.Warnings, s.Notes))
+		c.a.RemarkEach(slices.Concat([]string{s.Answer}, s.Notes))
 		return c.o.WriteRows(views.Origin{}, rows, nil)
 	}
 	return c.o.WriteDocument(screens.SurvivalInFull(p, s, rows, c.o.Format(), c.a.CommandLine()))

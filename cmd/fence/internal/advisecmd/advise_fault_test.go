@@ -85,7 +85,7 @@ func TestBriefAdviceIsNotCut(t *testing.T) {
 	t.Chdir(t.TempDir())
 	WriteFile(t, "stops.csv", "# recorded: 24h\nduration_s\n1\n45\n")
 	for args, want := range map[string]string{
-		"--lease 60s --retry 40s --deadline 10s":                 "FILE.",
+		"--lease 60s --retry 40s --deadline 10s":                 "FILE. maxSessionTimeout=60000.",
 		"--pauses stops.csv --outages stops.csv --target 1/year": "ttl: loop_wait: retry_timeout:",
 	} {
 		Mentions(t, MustRun(t, Words("advise --preset patroni --brief "+args)...), Words(want)...)
@@ -95,17 +95,18 @@ func TestBriefAdviceIsNotCut(t *testing.T) {
 func TestAdviseNamesItsClientAndConditions(t *testing.T) {
 	testenv.Slow(t)
 	for args, want := range map[string]string{
-		"kubernetes --outages 45s --brief":            "0.34 --client-option headroom",
-		"zookeeper --lease 1d --outages 501s --brief": "5.4.0 unless 500.654 maxSessionTimeout",
-		"kafka --section 2h --brief":                  "Java KafkaJS max.poll.interval.ms=14400000",
+		"kubernetes --outages 45s --brief":            "0.34 kube-scheduler headroom",
+		"zookeeper --lease 1d --outages 501s --brief": "5.4 #1249 500.654 maxSessionTimeout",
+		"kafka --section 2h":                          "Java KafkaJS max.poll.interval.ms=14400000 max.poll.records",
 		"kafka --pauses 2h --brief":                   "group.max.session.timeout.ms",
-		"patroni --brief":                             "4.0.6 serfHealth consul.checks 1.6.4 4.1.3 agent",
+		"patroni":                                     "4.0.6 serfHealth consul.checks 1.6.4 4.1.3 agent",
 		"openshift --lease 60s --outages 10s":         "--deadline --retry",
-		"redisson --lease 100ms --section 500ms":      "unless timer",
-		"sqs --section 1h --brief":                    "ChangeMessageVisibility acks_late",
+		"redisson --lease 100ms --section 500ms":      "only timer",
+		"sqs --section 1h":                            "ChangeMessageVisibility acks_late",
 		"dynamodb --lease 15m --section 15m --brief":  "renewed default",
-		"consul --outages 10s --brief":                "1.32.1 CreateNoChecks agent",
-		"shedlock --lease 1m --section 10m --brief":   "1200s KeepAliveLockProvider",
+		"consul --outages 10s":                        "1.32.1 CreateNoChecks agent",
+		"shedlock --lease 1m --section 10m":           "1200s KeepAliveLockProvider",
+		"shedlock --lease 1m --pauses 90s --brief":    "150s --section",
 		"shedlock --lease 1m --section 10s -f csv":    "settings,what",
 		"openshift --outages 45s -f csv":              "two_leaders",
 	} {

@@ -3,7 +3,6 @@ package advisecmd_test
 import (
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -138,23 +137,24 @@ func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 	WriteFile(t, "slow.csv", "# recorded: 35040h\napiserver_latency_s\n5\n")
 	WriteFile(t, "jobs.csv", "# recorded: 8760h\nduration_s\n60\n2000\n")
 	for args, want := range map[string]string{
-		"--lease 11s --pauses calm.csv": "Unsafe: your settings let two replicas lead at once",
-		"--lease 11s":                   "Unsafe: two replicas can lead at once.",
-		"--lease 15s,30s":               "The replicas have different leases. The holder's lease is the one that counts",
-		"--preset kafka --section 6m --pauses calm.csv": "Kafka's lease is lost about 88,000 times a year. " +
-			"Unsafe: a batch this long loses its partitions.",
-		"--preset kafka --section 6m --max-poll-interval 7m --pauses calm.csv": "No recorded pause is long enough to " +
-			"lose the lease of 45 s. The recorded causes lose it at most 0.75 times a year (95 % confidence). " +
-			"The lease holds for the causes that",
-		"--pauses calm.csv --recorded 1h": "No recorded pause is long enough to lose the lease of 15 s. " +
-			"But the recording covers only 60 min, and may have missed rare faults. " +
+		"--lease 11s --pauses calm.csv":                 "Unsafe: with client-go 0.34",
+		"--lease 11s":                                   "Unsafe: with client-go 0.34",
+		"--preset kafka --section 6m --pauses calm.csv": "Unsafe: with Kafka's Java client, a batch of 360 s",
+		"--preset patroni --deadline 30s --outages 12s": "Unsafe: before Patroni 3.2",
+		"--preset etcd --lease 1s --pauses 700ms":       "With etcd's Go client, only corrected settings survive",
+		"--preset etcd --lease 10.5s --pauses calm.csv": "With etcd's Go client, no recorded pause loses the corrected",
+		"--preset kafka --section 6m --max-poll-interval 7m --pauses calm.csv": "With Kafka's Java client, " +
+			"no recorded pause loses the lease of 45 s. " +
+			"The recorded causes lose it at most 0.75 times a year (95 % confidence). The lease holds for",
+		"--pauses calm.csv --recorded 1h": "With client-go 0.34, no recorded pause is long enough to lose the lease " +
+			"of 15 s. But the recording covers only 60 min, and may have missed rare faults. " +
 			"The lease could still be lost as often as 26,000 times a year. " +
 			"The recording is too short to show whether the lease holds",
-		"--outages slow.csv": "The recording cannot show whether the lease of 15 s holds. " +
+		"--outages slow.csv": "With client-go 0.34, the recording cannot show whether the lease of 15 s holds. " +
 			"The lease survives every counted fault, but the recording may be incomplete. " +
 			"The recording cannot say whether the lease holds. No recorded fault would have ended the lease, " +
 			"but the recording may be incomplete",
-		"--preset sqs --section jobs.csv": "The lease of 1800 s is lost about once a year. " +
+		"--preset sqs --section jobs.csv": "With Celery on SQS, the lease of 1800 s is lost about once a year. " +
 			"The estimate is rough: the lease may be lost up to 5.6 times a year. " +
 			"The lease does not hold. It is lost to job overruns about once a year",
 	} {
@@ -200,96 +200,6 @@ func TestAdviseComparesTheRecordedTimeWithTheRows(t *testing.T) {
 		out := MustRun(t, "advise", "--pauses", "p.csv", "--recorded", recorded, "--brief")
 		if strings.Contains(out, "its rows span") != want {
 			t.Errorf("--recorded %s: got\n%s", recorded, out)
-		}
-	}
-}
-
-// Users paste proposed settings, so each form must give each warning about them, and only once.
-func TestEveryFormWarnsAboutProposedSettings(t *testing.T) {
-	testenv.Slow(t)
-	t.Chdir(t.TempDir())
-	WriteFile(t, "long.csv", "# recorded: 35040h\npause_s\n1\n27\n")
-	WriteFile(t, "rare.csv", "# recorded: 87600h\npause_s\n1\n27\n")
-	WriteFile(t, "short.csv", "# recorded: 35040h\nduration_s\n1\n2\n")
-	const (
-		release  = "option release-on-cancel."
-		lease    = "your longer lease"
-		deadline = "use deadline"
-		both     = "the current and proposed"
-		all      = "all the settings above"
-		outages  = "survives outages below"
-		timeout  = "use retry_timeout 41 s and loop_wait 8 s"
-		// A pause of 27 s can begin 10 s after a renewal, so it outlasts a lease of 30 s by 7 s.
-		current  = " 7 s with your current"
-		proposed = "17 s with the proposed"
-		// Patroni corrects loop_wait to 1 s if the lease is 20 s.
-		unchanged = "8 s with these settings"
-		corrected = "8 s with your current settings since Patroni 3.2"
-	)
-	warnings := []string{release, lease, deadline, both, all, outages, timeout, current, proposed, unchanged, corrected}
-	for settings, want := range map[string]map[string]int{
-		"long.csv":                     {release: 1, both: 1},
-		"long.csv --outages short.csv": {release: 1, both: 1},
-		"long.csv --client-option=release-on-cancel":      {},
-		"long.csv --preset openshift --lease 241s":        {lease: 1, outages: 1},
-		"long.csv --lease 90s --deadline 85s --retry 10s": {release: 1, all: 1, lease: 1, deadline: 1, outages: 1},
-		// A release takes half the deadline, so the longest safe deadline is 53 s.
-		"long.csv --lease 90s --deadline 54s --retry 10s":      {release: 1, both: 1, lease: 1, outages: 1},
-		"long.csv --lease 90s --deadline 53s --retry 10s":      {release: 1, lease: 1, outages: 1},
-		"long.csv --preset patroni --lease 90s --deadline 40s": {lease: 1, outages: 1},
-		"long.csv --preset patroni --lease 90s --deadline 41s": {lease: 1, timeout: 1, outages: 1},
-		"long.csv --preset patroni":                            {current: 1},
-		"rare.csv --preset patroni":                            {lease: 1, current: 1, proposed: 1, outages: 1},
-		"rare.csv --preset patroni --lease 20s":                {unchanged: 1},
-		"long.csv --preset patroni --lease 20s":                {corrected: 1},
-		// With the option, the proposal is safe, but the current settings are not.
-		"short.csv --retry 500ms": {release: 1, lease: 1, outages: 1},
-	} {
-		for _, form := range []string{"--brief", "--all", "-f csv"} {
-			r := Fence(Words("advise --target 1/year --pauses " + settings + " " + form)...)
-			if r.Code != 0 {
-				t.Fatalf("%s %s: %+v", settings, form, r)
-			}
-			out := strings.Join(strings.Fields(r.Out+r.Errors), " ")
-			for _, warning := range warnings {
-				if got := strings.Count(out, warning); got != want[warning] {
-					t.Errorf("%s %s: %q appears %d times, want %d:\n%s",
-						settings, form, warning, got, want[warning], out)
-				}
-			}
-		}
-	}
-}
-
-// Patroni before 3.2 uses unsafe settings as given, so the corrected settings understate the risk.
-func TestAdviceCoversPatroniThatDoesNotCorrectSettings(t *testing.T) {
-	testenv.Slow(t)
-	t.Chdir(t.TempDir())
-	WriteFile(t, "pauses.csv", "# recorded: 35040h\npause_s\n1\n27\n")
-	overlapBefore := regexp.MustCompile(`(\S+) s with your current settings before`)
-	for settings, want := range map[string]struct {
-		unsafe  bool
-		overlap string // 27 s + loop_wait - ttl, or "" if Patroni corrects neither
-	}{
-		"--deadline 10s":                        {false, ""},
-		"--deadline 10.5s --retry 9s":           {false, ""},
-		"--deadline 11s":                        {true, "7"},
-		"--deadline 25s":                        {true, "7"},
-		"--lease 15s --deadline 5s":             {true, "22"},
-		"--lease 15s --deadline 5s --retry 5s":  {false, "17"},
-		"--lease 20s --deadline 2s --retry 16s": {false, "23"},
-	} {
-		for _, flags := range []string{"--all", "--target 1/year --brief"} {
-			r := Fence(Words("advise --preset patroni --pauses pauses.csv " + settings + " " + flags)...)
-			out := strings.Join(strings.Fields(r.Out), " ")
-			var overlap string
-			if match := overlapBefore.FindStringSubmatch(out); match != nil {
-				overlap = match[1]
-			}
-			headline, reason := strings.HasPrefix(out, "Unsafe"), strings.Contains(out, "above ttl")
-			if r.Code != 0 || headline != want.unsafe || reason != want.unsafe || overlap != want.overlap {
-				t.Errorf("%s %s: want %+v, got %+v", settings, flags, want, r)
-			}
 		}
 	}
 }

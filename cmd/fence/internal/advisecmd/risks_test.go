@@ -1,0 +1,214 @@
+package advisecmd_test
+
+import (
+	"encoding/json"
+	"html"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	. "fence/cmd/fence/internal/clitest"
+	"fence/fencekit/renewal"
+	"fence/internal/present/document"
+	"fence/internal/testenv"
+)
+
+// The kinds of question, as flags.
+const (
+	noFault   = ""
+	pause     = "--pauses 41s"
+	outage    = "--outages 45s"
+	recording = "--pauses testdata/pauses.csv --outages testdata/outages.csv"
+	target    = recording + " --target 1/year"
+)
+
+var (
+	allQuestions = []string{noFault, pause, outage, recording, target}
+	allForms     = []string{"brief", "table", "md", "html", "tex", "csv", "json", "svg"}
+)
+
+// knownRisks has each risk with settings that have it, and a phrase of its sentence in lower case. A risk that depends
+// on the fault lists the questions that it concerns.
+var knownRisks = []struct {
+	name, settings, phrase string
+	questions              []string
+}{
+	{"unsafe:cut-off", "--lease 10s --deadline 9s", "cut off, two replicas can lead", nil},
+	{"needs-fence:cut-off", "--preset consul", "no timeout prevents two leaders", nil},
+	{"may-overlap:release-on-cancel", "", "or in kube-scheduler, two replicas", nil},
+	{"may-overlap:on-zookeeper", "--preset patroni --lease 134s --deadline 62s", "on zookeeper, two replicas", nil},
+	{"unsafe:old-patroni", "--preset patroni --deadline 30s", "before patroni 3.2, two replicas", nil},
+	{"may-overlap:lost-keys", "--preset redlock", "if redis loses its keys", nil},
+	{"may-overlap:clock-ahead", "--preset shedlock", "clock is ahead", nil},
+	{"may-overlap:redelivery", "--preset sqs", "can deliver any job twice", nil},
+	{"may-overlap:mixed-leases", "--lease 15s,30s", "before client-go 0.27", nil},
+	{"may-overlap:worker-runs-on", "--preset patroni", "postgresql keeps running", []string{pause, recording, target}},
+	{"unsafe:long-job", "--preset kafka --section 10m", "max.poll.interval.ms, so two workers", nil},
+	{"needs-fence:long-job", "--preset sqs --section exp(5m)", "that outlasts the lease", []string{noFault, target}},
+	{"changed:not-as-given", "--preset etcd --lease 10.5s", "10.5 s counts as 10 s", nil},
+	{"changed:shortest-lease", "--preset etcd --lease 15s,30s", "are for the shortest", nil},
+	{"changed:assumed-lease", "--deadline 30s", "a lease of 35 s is assumed", []string{pause, outage}},
+	{"changed:refused", "--preset consul --lease 14d", "consul refuses a ttl", []string{noFault}},
+	{"may-lose:old-client-go", "--lease 50s --deadline 47s", "0.32, the lease can be lost", []string{outage}},
+	{"may-lose:consumer-protocol", "--preset kafka --lease 60s", "protocol=consumer, the lease", nil},
+	{"may-lose:outside-limit", "--preset zookeeper --lease 99s", "cut a session to 40 s", nil},
+	{"may-lose:other-client", "--preset etcd --lease 10s --retry 7s", "assume another client", nil},
+	{"may-lose:health-check", "--preset consul", "serfhealth ends the session", nil},
+	{"may-lose:error-policy", "--preset zookeeper", "give up at any disconnect", nil},
+	{"may-lose:fatal-errors", "--preset patroni", "some errors demote", []string{noFault, outage, recording, target}},
+	{"may-lose:old-redisson", "--preset redisson", "before redisson 3.44", []string{outage, recording, target}},
+	{"may-lose:example-job", "--preset redlock", "2 s is only an example", nil},
+	{"may-lose:whole-poll", "--preset kafka --section 1m", "cover a whole poll", nil},
+	{"may-lose:waiting-job", "--preset sqs", "its wait in the worker", nil},
+	{"may-lose:one-replica", "--replicas 1", "a replacement starts at once", nil},
+	{"may-lose:shorter", "--lease 5m --deadline 3m", "is shorter than yours", []string{target}},
+}
+
+var notPrinted = regexp.MustCompile(`(?m:^%.*$)|(?s:<svg.*?</svg>)|<img [^>]*>`)
+
+// saved runs advise with -q. It returns a CSV or JSON file with its description, and the prose of any
+// form in lower case.
+func saved(t *testing.T, flags, form string) (data, prose string) {
+	t.Helper()
+	format := "-f " + form
+	if form == "brief" {
+		format = "-f table --brief"
+	}
+	name := filepath.Join(t.TempDir(), "result")
+	MustRun(t, append(Words("advise -q "+flags+" "+format), "-o", name)...)
+	prose = ReadFile(t, name)
+	switch form {
+	case "svg":
+		prose = ReadFile(t, name+".txt")
+	case "csv", "json":
+		var meta struct{ Caveats []string }
+		description := ReadFile(t, name+".meta.json")
+		if err := json.Unmarshal([]byte(description), &meta); err != nil {
+			t.Fatal(err)
+		}
+		data, prose = prose+description, strings.Join(meta.Caveats, " ")
+	}
+	prose = html.UnescapeString(notPrinted.ReplaceAllString(prose, ""))
+	return data, strings.ToLower(Unwrapped(strings.NewReplacer(`\`, "", "~", " ", "{}", "").Replace(prose)))
+}
+
+
+// hasPicture reports whether advise can draw the answer. It cannot if there is no limit to plot.
+func hasPicture(settings, question string) bool {
+	isNeverRenewed := regexp.MustCompile("redlock|shedlock").MatchString(settings)
+	return question != noFault && !(question == outage && isNeverRenewed)
+}
+
+func TestEveryFormOfEveryQuestionStatesEachRiskOnce(t *testing.T) {
+	for i, c := range knownRisks {
+		questions, forms := c.questions, allForms
+		if questions == nil {
+			questions = allQuestions
+		}
+		if testing.Short() { // each risk once, moving on through the questions and the forms
+			questions, forms = []string{questions[i%len(questions)]}, []string{forms[i%len(forms)]}
+		}
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			for _, question := range questions {
+				for _, form := range forms {
+					if form == "svg" && !hasPicture(c.settings, question) {
+						form = "csv"
+					}
+					checkRisk(t, c.settings+" "+question, form, c.name, c.phrase)
+				}
+			}
+		})
+	}
+}
+
+// checkRisk checks that a form states a risk once. The brief form may only count one that is not about two leaders.
+func checkRisk(t *testing.T, flags, form, name, phrase string) {
+	data, prose := saved(t, flags, form)
+	count := strings.Count(prose, phrase)
+	mayDefer := form == "brief" && (strings.HasPrefix(name, "may-lose") || strings.HasPrefix(name, "changed"))
+	isDeferred := mayDefer && count == 0 && strings.Contains(prose, " more risk")
+	if count != 1 && !isDeferred || data != "" && !strings.Contains(data, name) {
+		t.Errorf("%s as %s: want %s once, got it %d times:\n%.2000s\n%s", flags, form, name, count, data, prose)
+	}
+}
+
+func TestRisksAreTheLastColumn(t *testing.T) {
+	testenv.Slow(t)
+	for _, question := range allQuestions {
+		header, _, _ := strings.Cut(MustRun(t, Words("advise -f csv "+question)...), "\n")
+		if !strings.HasSuffix(strings.TrimSpace(header), ",risks") {
+			t.Errorf("%q: the columns are %s", question, header)
+		}
+	}
+}
+
+// A saved proposal is pasted without the screen, so it needs the remedy too.
+func TestSavedProposalsHaveTheirRemedies(t *testing.T) {
+	testenv.Slow(t)
+	for flags, remedy := range map[string]string{
+		outage:                           "use a lease of 99 s",
+		target:                           "there, use a lease of",
+		"--preset patroni --outages 60s": "maxsessiontimeout=134000",
+	} {
+		for _, form := range allForms {
+			data, prose := saved(t, flags, form)
+			if data != "" {
+				prose = strings.ToLower(data)
+			}
+			if !strings.Contains(prose, remedy) {
+				t.Errorf("%s as %s lacks %q:\n%s", flags, form, remedy, prose)
+			}
+		}
+	}
+}
+
+func TestBriefAnswersAreShort(t *testing.T) {
+	testenv.Slow(t)
+	for _, p := range renewal.Presets() {
+		out := MustRun(t, "advise", "--preset", p.Name, "--outages", "60s", "--brief")
+		lines := strings.Split(strings.TrimSpace(out), "\n")
+		startsWith := func(prefix string) int {
+			return slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, prefix) })
+		}
+		settingsAreLate := startsWith("proposed") >= 0 && startsWith("  ") >= 4
+		if words := len(strings.Fields(out)); words > 150 || startsWith("as it is") < 0 || settingsAreLate ||
+			len(lines) > document.BriefHeight || strings.Count(out, "Warning:") > 3 {
+			t.Errorf("%s has %d words in %d lines:\n%s", p.Name, words, len(lines), out)
+		}
+	}
+}
+
+func TestTheCommandThatLocksQuotesGivesTheSameAnswer(t *testing.T) {
+	testenv.Slow(t)
+	quote := regexp.MustCompile(`fence (advise .*?) says: "(.*?)"`)
+	for _, args := range []string{
+		"kubernetes --set lease=10s --set deadline=9s",
+		"kubernetes --set lease=5s",
+		"kubernetes --set client-option=release-on-cancel",
+		"openshift --set lease=200s",
+		"patroni --set deadline=30s",
+		"consul --set lock-delay=5m",
+		"etcd --set lease=1s",
+		"zookeeper --set lease=60s",
+		"kafka --set work=400s",
+		"shedlock --set lease=10s --set renew=5s",
+		"sqs --set lease=13h",
+	} {
+		r := Fence(Words("run locks/" + args)...)
+		match := quote.FindStringSubmatch(Unwrapped(r.Out + r.Errors))
+		if match == nil {
+			t.Errorf("%s quotes no command: %+v", args, r)
+			continue
+		}
+		r = Fence(Words(match[1])...)
+		answer := strings.ToLower(Unwrapped(strings.ReplaceAll(r.Out+r.Errors, "Warning: ", "")))
+		for sentence := range strings.SplitSeq(strings.ToLower(strings.TrimPrefix(match[2], "Unsafe: ")), ". ") {
+			if !strings.Contains(answer, strings.TrimSuffix(sentence, ".")) {
+				t.Errorf("%s: fence %s does not say %q:\n%s", args, match[1], sentence, answer)
+			}
+		}
+	}
+}

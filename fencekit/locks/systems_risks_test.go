@@ -1,0 +1,201 @@
+package locks
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/renewal"
+	"fence/internal/lockspec"
+	"fence/internal/sliceutil"
+	"fence/internal/testenv"
+)
+
+// A deployment is a variant of a system, written without package renewal's description of it.
+type deployment struct {
+	risk string // the name under which advice must mention it; "" for the modelled system
+	// runs returns the settings that it really runs with, given those that the user wrote.
+	runs func(given renewal.Lease) renewal.Lease
+}
+
+func inForce(l renewal.Lease) renewal.Lease {
+	l, _ = l.InForce()
+	return l
+}
+
+func deployments(system string) []deployment {
+	changed := func(risk string, change func(*renewal.Lease)) deployment {
+		return deployment{risk, func(l renewal.Lease) renewal.Lease {
+			l = inForce(l)
+			change(&l)
+			return l
+		}}
+	}
+	all := []deployment{{"", inForce}}
+	switch system {
+	case "kubernetes":
+		all = append(all, changed("release-on-cancel", func(l *renewal.Lease) { l.ClientOption = "release-on-cancel" }))
+	case "patroni":
+		all = append(all, changed("on-zookeeper", func(l *renewal.Lease) { l.Lasts = min(l.Lasts, 40*time.Second) }),
+			deployment{"old-patroni", func(l renewal.Lease) renewal.Lease { return l }})
+	case "kafka":
+		all = append(all, changed("consumer-protocol", func(l *renewal.Lease) {
+			l.Lasts, l.Retry = 45*time.Second, 5*time.Second
+		}))
+	}
+	return all
+}
+
+// hasTwoLeaders reports whether two clients hold the lock at once in any of several runs in which the holder is cut
+// off. A job of 0 stands for a leader, whose work has no end.
+func hasTwoLeaders(t *testing.T, system string, l renewal.Lease, job time.Duration) bool {
+	const runs = 4
+	servers := []string{serviceName}
+	if l.Redlock {
+		servers = strings.Fields("R1 R2 R3 R4 R5")
+	}
+	for i := range time.Duration(runs) {
+		cut, work := 2*l.Retry+i*l.Retry/runs+time.Second, 100*time.Hour
+		if job > 0 {
+			cut, work = (i+1)*min(job, l.Lasts)/(4*runs), job
+		}
+		partition := func(server string) string { return fmt.Sprintf("at %v partition P1 <-> %s", cut, server) }
+		faults := sliceutil.Map(servers, partition)
+		takeover := l.Lasts + 2*l.Delay + 2*max(l.Look.Max(), 3*l.Retry) + 5*time.Second
+		knobs := fmt.Sprintf("%s P1.start=0s start=100ms tries=0 work=%v until=%v delay=1ms",
+			knobsOf(&l), work, cut+takeover)
+		if l.Redlock {
+			knobs += " look=1s" // ten times fewer events
+		}
+		if count(run(t, system, 3, uint64(i+1), knobs+"|"+strings.Join(faults, "; ")), "both_held") > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+func named(risks lockspec.Risks, name string) (lockspec.Risk, bool) {
+	i := slices.IndexFunc(risks, func(r lockspec.Risk) bool { return r.Name == name })
+	if i < 0 {
+		return lockspec.Risk{}, false
+	}
+	return risks[i], true
+}
+
+// warns reports whether advice says that a deployment can have two leaders.
+func (d deployment) warns(risks lockspec.Risks) bool {
+	r, found := named(risks, d.risk)
+	return risks.TwoLeaders() || found && r.Severity <= lockspec.MayOverlap
+}
+
+func TestTwoLeadersAgreesWithAPartitionAtTheDefaults(t *testing.T) {
+	outages := []time.Duration{time.Minute, 45 * time.Second, 5 * time.Minute}
+	if testing.Short() {
+		outages = outages[:1]
+	}
+	for _, p := range renewal.Presets() {
+		if p.Retry == 0 {
+			continue
+		}
+		for _, outage := range outages {
+			s := frame.Must(p.Survive(renewal.Fault{Outage: outage}))
+			for i, l := range []*renewal.Lease{&p.Lease, s.Proposed} {
+				for _, d := range deployments(p.Name) {
+					advice, runs := d.warns(lockspec.Of(s).Rows[i]), hasTwoLeaders(t, p.Name, d.runs(*l), 0)
+					if advice != runs {
+						t.Errorf("%s %s, %s: two leaders in the advice: %v, in runs: %v",
+							p.Name, d.risk, l.Phrase(), advice, runs)
+					}
+				}
+			}
+		}
+	}
+}
+
+// drawSettings returns valid settings, many of which are unsafe, and the length of the job if it has one.
+func drawSettings(rng *rand.Rand, p renewal.Preset) (l renewal.Lease, job time.Duration) {
+	seconds := func(from, to time.Duration) time.Duration {
+		return max(time.Second, (from + time.Duration(rng.Int64N(int64(to-from)))).Truncate(time.Second))
+	}
+	for {
+		l, job = p.Lease, 0
+		l.Lasts = seconds(4*time.Second, 2*time.Minute)
+		switch {
+		case l.Renewals > 0 && rng.IntN(2) == 0:
+			l.Retry = l.Lasts / time.Duration(l.Renewals)
+		case l.Retry > 0 || rng.IntN(3) == 0:
+			l.Retry, l.Renewals = seconds(0, l.Lasts/2), 0
+		}
+		if l.Deadline > 0 {
+			l.Deadline = seconds(l.Lasts/4, l.Lasts+l.Lasts/4)
+		}
+		if rng.IntN(3) == 0 {
+			l.ClientOption = lockspec.Of(&p).Option
+		}
+		l.Section = min(l.Section, l.Lasts/2)
+		if l.Validate() != nil {
+			continue
+		}
+		l.Section = p.Section
+		if l.Section > 0 && (l.Retry == 0 || rng.IntN(2) == 0) {
+			job = seconds(0, 2*l.Lasts) + 500*time.Millisecond
+			l.Section = job
+		}
+		return l, job
+	}
+}
+
+func TestAdviceIsNeverMoreHopefulThanAPartition(t *testing.T) {
+	draws := 16
+	if testing.Short() {
+		draws = 1
+	} else if testenv.Long() {
+		draws = 200
+	}
+	for i, p := range renewal.Presets() {
+		t.Run(p.Name, func(t *testing.T) {
+			t.Parallel()
+			rng, overlaps := rand.New(rand.NewPCG(1, uint64(i))), 0
+			for range draws {
+				l, job := drawSettings(rng, p)
+				s := frame.Must(l.Survive(renewal.Fault{Outage: time.Duration(1+rng.IntN(90)) * time.Second}))
+				overlaps += checkRow(t, p.Name, l, job, lockspec.Of(s).Rows[0])
+				if s.Proposed != nil {
+					checkRow(t, p.Name, *s.Proposed, job, lockspec.Of(s).Rows[1])
+					checkProposal(t, s)
+				}
+			}
+			if overlaps == 0 && !testing.Short() && p.Name != "zookeeper" { // its holder always stops in time
+				t.Error("no run had two leaders, so the test shows nothing")
+			}
+		})
+	}
+}
+
+// checkRow returns the number of deployments in which the settings have two leaders.
+func checkRow(t *testing.T, system string, l renewal.Lease, job time.Duration, risks lockspec.Risks) (overlaps int) {
+	for _, d := range deployments(system) {
+		if !hasTwoLeaders(t, system, d.runs(l), job) {
+			continue
+		}
+		overlaps++
+		if !d.warns(risks) {
+			t.Errorf("%s, %s: runs have two leaders, but the risks are %q", d.risk, l.Phrase(), risks.Names())
+		}
+	}
+	return overlaps
+}
+
+// checkProposal checks that the proposal is safe, and that the answer has a remedy for its risks of two leaders.
+func checkProposal(t *testing.T, s *renewal.Survival) {
+	for _, r := range lockspec.Of(s).Rows[1] {
+		needsRemedy := r.Severity <= lockspec.MayOverlap
+		if r.Severity == lockspec.Unsafe || needsRemedy && r.Remedy == "" || !slices.Contains(s.Warnings, r.String()) {
+			t.Errorf("%s has the risk %+v in this answer:\n%v", s.Proposed.Phrase(), r, s)
+		}
+	}
+}

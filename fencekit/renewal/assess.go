@@ -1,0 +1,166 @@
+package renewal
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"fence/internal/lockspec"
+	"fence/internal/ratetext"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+)
+
+type assessmentMark = lockspec.Mark[lockspec.Assessment]
+
+// A candidate is a set of settings that an answer shows.
+type candidate struct {
+	label string // such as "your settings"
+	lease *Lease
+	risks []risk
+}
+
+const currentLabel, proposedLabel = "your settings", "the proposed settings"
+
+func (c concern) candidate(label string, l *Lease) candidate { return candidate{label, l, l.risks(c)} }
+
+func (c candidate) isUnsafe() bool { return c.risks != nil && c.risks[0].Severity == lockspec.Unsafe }
+
+// assess states the risks of an answer's rows. The first row has the current settings, and the user is advised to
+// take the row with the given index. Users may take any row, so every risk is stated.
+func (c concern) assess(rows []candidate, advised int) *lockspec.Assessment {
+	given, shown := rows[0].lease, len(rows)
+	g, changes := given.granted()
+	a := &lockspec.Assessment{Client: g.behavior().Client, Settings: given.asConfigured().Phrase(),
+		Corrected: changes != nil}
+	if rows[0].isUnsafe() {
+		worst := rows[0].risks[0]
+		a.Headline = worst.headline
+		if advised == 0 && worst.fix != nil { // the remedy is a proposal, with its own risks
+			rows, advised = append(rows, c.candidate("a lease of "+Seconds(worst.fix.Lasts), worst.fix)), shown
+		}
+	}
+	a.Rows = make([]lockspec.Risks, shown)
+	stated := map[[3]string]lockspec.Risk{}
+	// The advised row goes first, so a risk that several rows share has the remedy for that one.
+	for _, i := range sliceutil.Distinct(append([]int{advised}, sliceutil.UpTo(len(rows))...)) {
+		for _, r := range rows[i].risks {
+			if _, found := stated[r.key()]; !found {
+				stated[r.key()] = r.state(rows, i, advised)
+				a.Stated = append(a.Stated, stated[r.key()])
+			}
+			if i < shown {
+				own := stated[r.key()]
+				own.Requires = r.Requires
+				a.Rows[i] = append(a.Rows[i], own)
+			}
+		}
+	}
+	a.Rows, a.Stated = sliceutil.Map(a.Rows, lockspec.Risks.Sorted), a.Stated.Sorted()
+	return a
+}
+
+// key is equal for the risks that one sentence can state.
+func (r risk) key() [3]string { return [3]string{r.Name, r.claim, r.Text} }
+
+// state words a risk of the row with index own for all the rows that share it.
+func (r risk) state(rows []candidate, own, advised int) lockspec.Risk {
+	if r.claim == "" {
+		return r.Risk
+	}
+	var labels, overlaps []string
+	var deadline time.Duration // the longest of those rows
+	for i, row := range rows {
+		k := slices.IndexFunc(row.risks, func(other risk) bool { return other.key() == r.key() })
+		if k < 0 {
+			continue
+		}
+		deadline = max(deadline, row.lease.Deadline)
+		isMinor := rows[advised].label == proposedLabel && i != 0 && i != own // beside a proposal, its mark is enough
+		if isMinor || slices.Contains(labels, row.label) {
+			continue
+		}
+		labels = append(labels, row.label)
+		if overlap := row.risks[k].overlap; overlap > 0 {
+			overlaps = append(overlaps, Span(overlap)+" with "+row.label)
+		}
+	}
+	addsOverlap := r.Mark != "" && labels[0] != currentLabel && !rows[0].isUnsafe()
+	switch {
+	case len(overlaps) == len(labels):
+		r.claim += ", for up to " + textutil.Join(overlaps, "and")
+	case own != advised, addsOverlap:
+		r.claim += " with " + textutil.Join(labels, "or")
+	}
+	r.Text = textutil.Capitalize(r.claim) + "."
+	switch {
+	case r.Severity == lockspec.Unsafe && own != advised && r.fix != nil && r.fix.Lasts != rows[advised].lease.Lasts:
+		r.Remedy = "" // a second lease would compete with the proposal
+	case r.fix != nil && r.Mark != "" && deadline > r.fix.Deadline: // the lease alone would not do for every row
+		r.Remedy = strings.TrimSuffix(r.Remedy, ".") + " with a " + r.fix.deadlineName() + " of at most " +
+			Seconds(r.fix.Deadline) + "."
+	}
+	return r.Risk
+}
+
+// warningsOf returns the risks in the form of the exported fields.
+func warningsOf(risks lockspec.Risks) []string {
+	return sliceutil.Map(risks, func(r lockspec.Risk) string {
+		if r.Severity == lockspec.Unsafe {
+			return "Unsafe: " + textutil.Clause(r.String()) + "."
+		}
+		return r.String()
+	})
+}
+
+// assess returns the risks of each option.
+func (a *Advice) assess() *lockspec.Assessment {
+	hasOutages := a.outages.records != nil
+	c := concern{pause: a.Longest, outage: hasOutages, errors: hasOutages, rates: true, harm: a.harm}
+	current := c.candidate(currentLabel, a.given)
+	rows, advised := make([]candidate, len(a.tried)), 0
+	for i, l := range a.tried {
+		switch {
+		case l == a.given:
+			rows[i] = current
+		case l == a.Proposed:
+			rows[i], advised = c.candidate(proposedLabel, l), i
+			rows[i].risks = append(a.shorteningRisks(current), rows[i].risks...)
+		default:
+			rows[i] = c.candidate("the option \""+a.Options[i].Name+"\"", l)
+		}
+	}
+	return c.assess(rows, advised)
+}
+
+// harm says how often a variant loses the lease, if that is far more often or misses the target.
+func (a *Advice) harm(modelled, variant *Lease) string {
+	if variant.timings() == modelled.timings() && a.outages.records == nil {
+		return ""
+	}
+	rate := func(l *Lease) float64 { return a.try(l, few).withOutages(unreachable).allLosses().estimate() }
+	before, after := rate(modelled), rate(variant)
+	if after > 2*before || before <= a.Target && after > a.Target {
+		return "the lease can be lost " + ratetext.Often(after)
+	}
+	return ""
+}
+
+// shorteningRisks returns the risk of a proposal that lowers a timeout, if it does.
+func (a *Advice) shorteningRisks(current candidate) []risk {
+	p := a.Proposed
+	r := lockspec.Risk{Name: "shorter", Severity: lockspec.MayLose,
+		Text:   "The proposed lease is shorter than yours, so a fault that was not recorded can lose it sooner.",
+		Remedy: "Keep your longer lease unless you can rule that out."}
+	if p.Deadline < a.Lease.Deadline {
+		r.Text = "The proposed " + p.deadlineName() + " is shorter than yours, and survives " +
+			upTo("outage", p.survivedOutage(unreachable)) + "."
+		r.Remedy = "Keep your timeouts unless you can rule out longer faults."
+	} else if p.Lasts >= a.Lease.Lasts {
+		return nil
+	}
+	if current.isUnsafe() && current.risks[0].fix != nil {
+		r.Remedy = p.recommend("To keep your other settings, use ", current.risks[0].fix)
+	}
+	return []risk{{Risk: r}}
+}

@@ -1,0 +1,183 @@
+package renewal
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"fence/internal/lockspec"
+	"fence/internal/textutil"
+	"fence/internal/timetext"
+)
+
+// A risk belongs to one set of settings. If it has a claim, its Text is written only when the answer knows which other
+// settings share it; see [concern.assess].
+type risk struct {
+	lockspec.Risk
+	claim    string        // a clause with the condition and the harm
+	overlap  time.Duration // for how long two replicas lead, or 0 if that is not computed
+	headline string        // of an answer whose current settings have this risk, if it is Unsafe
+	fix      *Lease        // the settings that Remedy names, or nil
+}
+
+// A concern is what a question is about.
+type concern struct {
+	pause  time.Duration // the longest, or 0
+	outage bool          // the answer has a verdict on outages
+	errors bool          // including those in which requests fail
+	rates  bool          // the answer has rates of losses
+	// harm returns a clause on how a variant does worse than the modelled system, or "" if the verdict is the same.
+	harm func(modelled, variant *Lease) string
+}
+
+// overviewConcern is that of a question without a fault.
+var overviewConcern = concern{errors: true, harm: func(modelled, variant *Lease) string {
+	if variant.Lasts < modelled.Lasts {
+		return "the lease lasts only " + Seconds(variant.Lasts)
+	}
+	return ""
+}}
+
+// A hazard is a risk that a system has with any timeouts.
+type hazard struct {
+	lockspec.Risk
+	applies func(*Lease, concern) bool // nil means always
+}
+
+// dependsOnJob reports whether the length of the job affects the answer.
+func dependsOnJob(l *Lease, c concern) bool {
+	return c.rates || l.LimitsWork() && (l.Retry == 0 || !c.outage || c.pause > 0 || !l.hasExampleJob)
+}
+
+const (
+	outsideLimitRisk = "outside-limit"
+
+	twoLeaders    = "two replicas can lead at once"
+	allowsTwo     = "your settings allow two leaders"
+	useAFence     = "Use a fence."
+	seeFenceGuide = "To add a fence, see docs/guide/fence-your-table.md."
+)
+
+// risks returns all risks of the settings as they were given, the worst first.
+func (l *Lease) risks(c concern) []risk {
+	g, changes := l.granted()
+	all := slices.Concat(l.cutOffRisks(&g), g.jobRisks(), l.variantRisks(&g, c), l.workerRisks(&g, c))
+	add := func(name string, severity lockspec.Severity, text, remedy string) {
+		all = append(all, risk{Risk: lockspec.Risk{Name: name, Severity: severity, Text: text, Remedy: remedy}})
+	}
+	if changes != nil {
+		add("not-as-given", lockspec.Changed, textutil.Paragraph(changes...), "")
+	}
+	if why := g.rejection(); why != "" {
+		add("refused", lockspec.Changed, why, "")
+	}
+	if limit := g.outsideLimit(); limit.text != "" {
+		r := lockspec.Risk{Name: outsideLimitRisk, Severity: lockspec.MayLose, Text: limit.text, Remedy: limit.remedy}
+		if limit.otherwise == 0 || c.harm(&g, g.scaled(limit.otherwise)) != "" {
+			r.Requires = limit.requires
+		}
+		all = slices.Insert(all, 0, risk{Risk: r}) // it decides whether the lease survives
+	}
+	if g.hasExampleJob && dependsOnJob(&g, c) {
+		add("example-job", lockspec.MayLose, "A "+g.jobName()+" of "+Span(g.Section)+" is only an example.",
+			"Give your longest with --section.")
+	}
+	for _, h := range g.rules().hazards {
+		if !c.outage { // the other faults are survived without it
+			h.Requires = ""
+		}
+		if h.applies == nil || h.applies(&g, c) {
+			all = append(all, risk{Risk: h.Risk})
+		}
+	}
+	if g.Replicas == 1 {
+		add("one-replica", lockspec.MayLose, "With one replica, the figures assume that a replacement starts at once.",
+			"Add its startup time.")
+	}
+	slices.SortStableFunc(all, func(a, b risk) int { return cmp.Compare(a.Severity, b.Severity) })
+	return all
+}
+
+// cutOffRisks returns the risk that a holder whose renewals get no answer works until its lease ends, if there is one.
+// g has the settings in force.
+func (l *Lease) cutOffRisks(g *Lease) []risk {
+	r := risk{Risk: lockspec.Risk{Name: "cut-off", Severity: lockspec.NeedsFence, Mark: "if cut off",
+		Text: "If the holder is cut off, no timeout prevents two leaders.", Remedy: useAFence,
+		Detail: seeFenceGuide}}
+	switch job := g.longestHold(); {
+	case g.overlaps():
+		r.Severity, r.claim = lockspec.Unsafe, "if the leader is cut off, "+twoLeaders
+		r.headline = g.unsafeHeadline(allowsTwo)
+		r.overlap = g.worksCutOff() - g.Lasts
+		r.Detail = "With a lease of " + Seconds(g.Lasts) + ", a leader that is cut off works for " + g.cutOffSum() + "."
+		r.fix = l.safeIn(nil, func(*Lease) bool { return true })
+		r.Remedy = l.recommend("Use ", r.fix)
+	case g.Retry == 0, job < g.valid(), g.Section == 0 && g.givesUpInTime():
+		return nil
+	case job <= longest:
+		r.Text = "If the holder is cut off during a job that outlasts the lease, " + twoLeaders + "."
+		r.Remedy = fenceOrLimit("lease", job)
+	}
+	return []risk{r}
+}
+
+// longestHold returns the longest time for which the lock is held at once, or never. A session outlasts the jobs in it.
+func (l *Lease) longestHold() time.Duration {
+	if l.Retry > 0 && (l.hasExampleJob || l.Served || l.Section == 0) {
+		return never
+	}
+	return max(l.Section, l.Work.Max())
+}
+
+// jobRisks returns the risk that a job outlasts a limit which no renewal extends, if there is one.
+func (l *Lease) jobRisks() []risk {
+	limit, name, remedy := l.valid(), "the lease", "Use a longer lease, or renew it while the job runs."
+	if l.Retry > 0 {
+		limit, name, remedy = l.MaxSection, "max.poll.interval.ms", "Raise that limit, or take fewer records at a time."
+	}
+	r := risk{Risk: lockspec.Risk{Name: "long-job", Severity: lockspec.Unsafe, Mark: "long job", Remedy: remedy}}
+	switch {
+	case l.overruns():
+		job := "a " + l.jobName() + " of " + timetext.Exact(l.Section)
+		r.claim = job + " outlasts " + name + ", so two workers can run at once"
+		r.headline = l.unsafeHeadline(job + " always loses the lease")
+	case l.LimitsWork() && l.Work.Max() >= limit:
+		r.Severity, r.Remedy, r.Detail = lockspec.NeedsFence, fenceOrLimit("limit", l.Work.Max()), seeFenceGuide
+		r.Text = "A " + l.jobName() + " that outlasts " + name + " allows two leaders."
+	default:
+		return nil
+	}
+	return []risk{r}
+}
+
+// fenceOrLimit returns the remedy for jobs of up to some length, which may be unbounded.
+func fenceOrLimit(setting string, job time.Duration) string {
+	if job > longest {
+		return useAFence
+	}
+	return "Use a fence, or a " + setting + " above " + Seconds(job) + "."
+}
+
+// workerRisks returns the risk that the lease expires in a pause while another process does the work, if there is one.
+func (l *Lease) workerRisks(g *Lease, c concern) []risk {
+	spare := min(l.Lasts-l.Retry, g.Lasts-g.Retry) // an old version does not correct the settings
+	worker := l.rules().worker
+	if worker == "" || c.pause <= max(0, spare) {
+		return nil
+	}
+	r := risk{claim: "if " + worker + " keeps running in the pause, " + twoLeaders,
+		Risk: lockspec.Risk{Name: "worker-runs-on", Severity: lockspec.MayOverlap, Mark: "no watchdog",
+			Remedy: "Use a watchdog."}}
+	if c.pause < longest {
+		r.overlap = c.pause - spare
+	}
+	return []risk{r}
+}
+
+// unsafeHeadline states a clause for the modelled client. A lease that comes from no preset has none.
+func (l *Lease) unsafeHeadline(clause string) string {
+	if client := l.behavior().Client; client != "" {
+		clause = "with " + client + ", " + clause
+	}
+	return "Unsafe: " + clause + "."
+}

@@ -1,0 +1,113 @@
+package renewal
+
+import (
+	"cmp"
+	"slices"
+
+	"fence/internal/lockspec"
+	"fence/internal/sliceutil"
+)
+
+// A variant is another version or deployment of a system, which the user may have without knowing that it matters.
+type variant struct {
+	name   string
+	when   string        // a condition such as "on ZooKeeper"
+	mark   string        // the same for a table, if the variant can allow two leaders
+	change func(*system) // turns a copy of the modelled system into the variant
+	// asGiven means that the variant uses values which the modelled version corrects. Whoever gives such values may
+	// well run it, so two leaders in it make the settings unsafe.
+	asGiven bool
+	// remedy returns a sentence on what makes the variant behave like the modelled system. If it is nil, the remedy
+	// is longer timeouts.
+	remedy           func(*Lease) string
+	requires, detail string // see lockspec.Risk
+}
+
+// in returns the settings for a system that is all the variants at once.
+func (l *Lease) in(variants ...variant) *Lease {
+	other, changed := *l, *l.rules()
+	for _, v := range variants {
+		v.change(&changed)
+	}
+	other.system = &changed
+	return &other
+}
+
+// variantRisks returns a risk for each variant that changes the verdict on g, the settings in force.
+func (l *Lease) variantRisks(g *Lease, c concern) (all []risk) {
+	addsOverlap := func(v variant) bool {
+		other, _ := l.in(v).granted()
+		return other.overlaps() && !g.overlaps()
+	}
+	for _, v := range l.rules().variants {
+		r := risk{Risk: lockspec.Risk{Name: v.name, Severity: lockspec.MayLose, Detail: v.detail}}
+		other, _ := l.in(v).granted()
+		harm := c.harm(g, &other)
+		if harm != "" {
+			r.Requires = v.requires
+		}
+		if addsOverlap(v) {
+			r.Severity, r.Mark, harm = lockspec.MayOverlap, v.mark, twoLeaders
+		}
+		if harm == "" {
+			continue
+		}
+		r.claim = v.when + ", " + harm
+		if r.Severity == lockspec.MayOverlap && v.asGiven {
+			r.Severity, r.headline = lockspec.Unsafe, "Unsafe: "+v.when+", "+allowsTwo+"."
+		}
+		if v.remedy != nil {
+			r.Remedy = v.remedy(g)
+			all = append(all, r)
+			continue
+		}
+		// The user may have several variants, so the timeouts must hold in all of them. One that allows two leaders
+		// can be left out, since its own remedy covers the combination.
+		combined := sliceutil.Where(l.rules().variants, func(w variant) bool {
+			return w.name == v.name || w.remedy == nil && !addsOverlap(w)
+		})
+		r.fix = l.safeIn(combined, func(fix *Lease) bool { return c.harm(g, fix) == "" })
+		r.Remedy = l.recommend("There, use ", r.fix)
+		if r.fix != nil && r.Severity == lockspec.MayLose && r.fix.Deadline > g.Deadline {
+			r.Remedy = "There, use a " + l.deadlineName() + " of " + Seconds(r.fix.Deadline) + " and a " +
+				l.leaseName() + " of at least " + Seconds(r.fix.Lasts) + "."
+		}
+		all = append(all, r)
+	}
+	return all
+}
+
+// safeIn returns the shortest settings that lower no value, and are safe and pass a test in the combined variants. It
+// returns nil if there are none.
+func (l *Lease) safeIn(variants []variant, passes func(*Lease) bool) *Lease {
+	base := l.uncut()
+	safe := base.in(variants...).shortest(base.Lasts, func(other *Lease) bool {
+		return other.Deadline >= base.Deadline && passes(other)
+	})
+	if safe != nil {
+		safe.system = base.system
+	}
+	return safe
+}
+
+// recommend completes a sentence with the lease of fix, which may be nil.
+func (l *Lease) recommend(opening string, fix *Lease) string {
+	if fix == nil {
+		return opening + "a shorter " + l.deadlineName() + "."
+	}
+	return opening + "a " + l.leaseName() + " of " + Seconds(fix.Lasts) + "."
+}
+
+func (l *Lease) leaseName() string    { return cmp.Or(l.rules().leaseName, "lease") }
+func (l *Lease) deadlineName() string { return cmp.Or(l.rules().deadlineName, "deadline") }
+
+// withOwnPeriod returns the system for a client that renews at the user's period, although the modelled one cannot.
+// Such a client has another syntax too.
+func (l *Lease) withOwnPeriod() *system {
+	s := *l.rules()
+	s.hazards = append(slices.Clone(s.hazards), hazard{Risk: lockspec.Risk{Name: "other-client",
+		Severity: lockspec.MayLose, Text: "The figures assume another client, because " + s.behavior.Client +
+			" derives the renewal period from the lease."}})
+	s.renewals, s.paste, s.behavior.Client = 0, nil, "renewals every "+Seconds(l.Retry)
+	return &s
+}

@@ -1,0 +1,55 @@
+package screens
+
+import (
+	"slices"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/renewal"
+	"fence/internal/display"
+	"fence/internal/lockspec"
+	"fence/internal/present/document"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+)
+
+// mostBriefRisks is how many risks a brief screen states, unless more of them are risks of two leaders.
+const mostBriefRisks = 3
+
+var marksColumn = document.Column{Head: "risk of\ntwo leaders", Left: true}
+
+func marksCell(risks lockspec.Risks) document.Cell {
+	return document.Cell{Text: risks.Marks(), Style: display.Yellow}
+}
+
+// AddMarks adds a column with each row's conditions for two leaders, unless no row has any.
+func AddMarks(t *document.Table, rows []lockspec.Risks) {
+	if !slices.ContainsFunc(rows, func(risks lockspec.Risks) bool { return risks.Marks() != "" }) {
+		return
+	}
+	t.Head = append(t.Head, "risk of two leaders")
+	for i, risks := range rows {
+		t.Rows[i] = append(t.Rows[i], risks.Marks())
+	}
+}
+
+// briefRisks returns the risks that a brief screen states, and the sentence that says what --all adds.
+func briefRisks(a *lockspec.Assessment, more ...string) (document.Prose, string) {
+	ofTwoLeaders := sliceutil.Count(a.Stated, func(r lockspec.Risk) bool { return r.Severity <= lockspec.MayOverlap })
+	shown := min(len(a.Stated), max(ofTwoLeaders, mostBriefRisks))
+	if hidden := len(a.Stated) - shown; hidden > 0 {
+		more = slices.Insert(more, 0, frame.Counted(hidden, "more risk"))
+	}
+	warning := func(text string) document.Line { return document.Doubt("Warning:", text) }
+	return sliceutil.Map(a.Stated[:shown].Sentences(), warning), "--all adds " + textutil.Join(more, "and") + "."
+}
+
+// settingLines returns the lines to paste, or nil without a proposal.
+func settingLines(proposed *renewal.Lease) document.Prose {
+	if proposed == nil {
+		return nil
+	}
+	code := sliceutil.Map(proposed.Settings(), func(line string) document.Line {
+		return document.Line{Prefix: document.Styled("  ", 0), Text: document.Styled(line, display.Bold)}
+	})
+	return slices.Concat(code, document.Sentences(behaviorOf(proposed).ApplyWith))
+}
