@@ -76,9 +76,10 @@ func (l *Lease) Survive(f Fault) (*Survival, error) {
 	} else if other := cmp.Or(s.shortest, s.defaults); other != nil {
 		rows = append(rows, c.candidate("the shorter settings", other))
 	}
-	s.assessmentMark = lockspec.NewMark(c.assess(rows, advised))
-	s.Answer, s.Proposal, s.Notes = s.answer(), s.proposal(), s.notes()
-	s.Warnings = warningsOf(lockspec.Of(s).Stated)
+	risks := c.assess(rows, advised)
+	s.assessmentMark = lockspec.NewMark(risks)
+	s.Answer = cmp.Or(risks.Headline, risks.WithClient(s.verdict()))
+	s.Proposal, s.Notes, s.Warnings = s.proposal(), s.notes(), warningsOf(risks.Stated)
 	s.Survives = s.Survives && !s.repeatsJob() && s.condition() == ""
 	return s, nil
 }

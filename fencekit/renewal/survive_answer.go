@@ -35,11 +35,6 @@ func (s *Survival) phrase(f Fault, conjunction string) string {
 	return textutil.Join(parts, conjunction)
 }
 
-func (s *Survival) answer() string {
-	risks := lockspec.Of(s)
-	return cmp.Or(risks.Headline, risks.WithClient(s.verdict()))
-}
-
 // verdict returns a clause on whether the current settings survive.
 func (s *Survival) verdict() string {
 	l, f := &s.Lease, s.fault
