@@ -112,8 +112,12 @@ func TestEveryFormOfEveryQuestionStatesEachRiskOnce(t *testing.T) {
 		}
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			for _, question := range questions {
-				for _, form := range forms {
+			for q, question := range questions {
+				for f, form := range forms {
+					// All pairs take minutes. CI tries each question and each form, in pairs that change with the risk.
+					if !testenv.Long() && q != (i+f)%len(questions) && f != (i+q)%len(forms) {
+						continue
+					}
 					if form == "svg" && !hasPicture(c.settings, question) {
 						form = "csv"
 					}
