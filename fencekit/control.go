@@ -8,7 +8,6 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/sweep"
 	"fence/internal/arith"
-	"fence/internal/evidence"
 )
 
 // ControlTrials is the number of trials in the published [Control] experiment.
@@ -42,7 +41,7 @@ func Control(ctx context.Context, e Experiment) (frame.Frame, error) {
 	if err = e.interrupted(ctx, n, err); err != nil && n == 0 {
 		return frame.Frame{}, err
 	}
-	f := evidence.Described(controlFrame(sums, &e, int64(n)), e.caption(err))
+	f := e.described(controlFrame(sums, &e, int64(n)), "", err)
 	return e.withCaveats(f, func(i int) setup { return setup{&e, e.Postures[i]} }), err
 }
 

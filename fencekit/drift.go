@@ -78,7 +78,7 @@ func Drift(ctx context.Context, e Experiment, ppm []float64) (frame.Frame, error
 	f = e.withCaveats(f, func(i int) setup { return setup{&rows[of[i].combination].e, lease.Unprotected} })
 	published := lease.Default()
 	e.Params.Sources, e.Params.Drift, e.Params.Margin = published.Sources, published.Drift, published.Margin
-	return evidence.Described(f, e.caption(err)+"; every row sets its own sources, drift and margin"), err
+	return e.described(f, "; every row sets its own sources, drift and margin", err), err
 }
 
 // driftRow is a kind of clock and the margins that it is judged at.

@@ -2,7 +2,9 @@ package fencekit
 
 import (
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"fence/fencekit/frame"
@@ -21,6 +23,12 @@ func (e *Experiment) withEvidence(f frame.Frame, rows []row, stopped error) fram
 	f = e.withExactNotes(f, func(i int) (setup, *setup) { return rows[i].setup, rows[i].baselineSetup })
 	f = e.withCaveats(f, func(i int) setup { return rows[i].setup })
 	f = e.withDamageNotes(f, func(i int) []frame.Note { return evidence.CaveatNotes(rows[i].caveats()...) }, nil)
+	if text := e.perTrialNote(rows); text != "" {
+		isPerTrial := func(c frame.Column) bool { return strings.Contains(c.Name, "_per_trial") }
+		f = evidence.AddWhere(f, isPerTrial, func(int) []frame.Note {
+			return []frame.Note{{Kind: evidence.Summary, Text: "longer holds mean fewer writes per trial"}}
+		})
+	}
 	f = tailcaveat.WithBasisNotes(evidence.FromColumns(f, nil))
 	return evidence.WithRecordingBounds(f, f.Columns()...)
 }
@@ -37,6 +45,16 @@ func (e *Experiment) withTrialEvidence(f frame.Frame, combinations []Experiment,
 			Fact: "these trials have far more faults than a real system, and count only with their weights"})...)
 	}
 	return e.withCaveats(e.withExactNotes(f, func(i int) (setup, *setup) { return setupOf(i), nil }), setupOf)
+}
+
+// described gives a frame the description of the experiment, followed by more. Unless the experiment was stopped, the
+// rows rest on all its trials.
+func (e *Experiment) described(f frame.Frame, more string, stopped error) frame.Frame {
+	f = evidence.Described(f, e.caption(stopped)+more)
+	if stopped != nil {
+		return f
+	}
+	return evidence.Add(f, evidence.Repetitions(e.Trials, "trial", e.Seed)...)
 }
 
 // usedParameters returns the note that lists the parameters which have an effect in some combination.
@@ -61,6 +79,12 @@ func (e *Experiment) rowNotes(combination *Experiment, trials int) []frame.Note 
 	if p := &combination.Params; p.PauseRate > 0 && p.PauseRate == p.Pause.Rate() { // a recording has changed the rate
 		text := fmt.Sprintf("pauses from %v occur at the recorded rate, %.3g times an hour", p.Pause, 3600*p.PauseRate)
 		notes = append(notes, frame.Note{Kind: evidence.Summary, Text: text})
+	}
+	if change := e.change(); change != "" {
+		notes = append(notes, frame.Note{Kind: evidence.Summary, Text: change})
+	}
+	for _, name := range slices.Sorted(maps.Keys(e.bindings.texts)) {
+		notes = append(notes, frame.Note{Kind: evidence.Expression, Text: name + "=" + e.bindings.texts[name]})
 	}
 	if rate := unrecordedPerHour(&combination.Params); rate > 0 {
 		notes = append(notes, evidence.Doubt(evidence.Unrecorded, "", rate))

@@ -88,7 +88,7 @@ func Trials(ctx context.Context, e Experiment) (frame.Frame, error) {
 	if err != nil && all == nil {
 		return frame.Frame{}, err
 	}
-	return evidence.Described(e.trialFrame(all), e.caption(err)), err
+	return e.described(e.trialFrame(all), "", err), err
 }
 
 // trialFrame is like [TrialFrame] for trials of this experiment, and marks the zeros by construction.

@@ -65,12 +65,12 @@ func Advice(a *renewal.Advice) (*Figure, error) {
 		return nil, err
 	}
 	both.Title = adviceTitle(a)
-	both.Caption = a.Summary()
+	both.Caption = sentences("Lost leases per year and takeover after a crash against lease", a.Summary())
 	if lost.drawnLows(true) != nil {
-		both.Caption += " The band shows the 95 % lower and upper limits of the loss rate."
+		both.Caption += " The band is the 95 % interval."
 	}
 	if lost.logKey.limits != "" {
-		both.Caption += " Where no loss was seen, an open triangle marks the 95 % upper limit."
+		both.Caption += " Open triangles are upper limits, with no loss seen."
 	}
 	both.addCaveats(a.Warnings)
 	return both, nil

@@ -69,10 +69,8 @@ func (o Band) Figure(f frame.Frame) (*Figure, error) {
 		return nil, t.err()
 	}
 	describe := func(c *chart.Chart) (caption, alt string) {
-		ranges := d.ranges(c.Y)
-		caption = sentences(d.verdict(), sourceOf(f), ranges)
-		return caption, sentences("The y axis shows "+quotedLabel(c.Y), "The x axis shows "+quotedLabel(c.X),
-			d.verdict(), ranges)
+		return d.verdict(), sentences("The y axis shows "+quotedLabel(c.Y), "The x axis shows "+quotedLabel(c.X),
+			d.verdict(), d.ranges(c.Y))
 	}
 	return t.figure(chartBody{
 		Chart: &chart.Chart{
@@ -81,6 +79,7 @@ func (o Band) Figure(f frame.Frame) (*Figure, error) {
 			Marks: d.marks, Series: d.names, Aspect: 0.55,
 		},
 		columns:  t.columns(o.X, o.Y),
+		subject:  yAgainstX(f, nonEmpty(o.By, nil), Facets{}),
 		describe: describe,
 	}, o.Title, Finish{})
 }

@@ -26,8 +26,8 @@ func TestTheNumbersOfAStackAreWhereItEnds(t *testing.T) {
 	}
 	for _, want := range []string{"For “a”, the sum is 5.5. For “a”, the sum is −3.25. For “c”, the sum is −8.75.",
 		"separately", "1 stack lacks"} {
-		if !strings.Contains(figure.Caption, want) {
-			t.Errorf("the caption lacks %q: %s", want, figure.Caption)
+		if !strings.Contains(figure.Text(), want) {
+			t.Errorf("the texts lack %q: %s", want, figure.Text())
 		}
 	}
 	for _, finding := range overlaps(t, figure) {

@@ -12,7 +12,9 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/frame"
+	"fence/internal/experiment/captions"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 	"fence/plots/internal/numfmt"
@@ -371,11 +373,19 @@ type rowsBody struct {
 	caption, alt string
 }
 
-// rowsFigure returns a figure whose note is drawn below it, alone or as the end of the caption.
-func rowsFigure(rows chart.Rows, title, note, alt string, onAxes *Figure) *Figure {
-	f := newFigure(rowsBody{Rows: rows, onAxes: onAxes, caption: note, alt: alt})
-	f.Title, f.Caption, f.Alt, f.notes = title, note, alt, []string{note}
+// rowsFigure returns a figure without axes. Its footer is its caption without the subject.
+func rowsFigure(rows chart.Rows, p captions.Parts, title, subject, marks, alt string, onAxes *Figure) *Figure {
+	caption := captionWith(p, subject, marks)
+	f := newFigure(rowsBody{Rows: rows, onAxes: onAxes, caption: caption, alt: alt})
+	f.Title, f.Caption, f.Alt = title, caption, alt
+	f.setFooter(p, marks)
 	return f
+}
+
+// subject says what the bars count.
+func (b *barTable) subject() string {
+	counts := sliceutil.Map(b.panels, func(p barPanel) string { return p.what })
+	return cmp.Or(b.subtitle, textutil.Join(counts, "and"))
 }
 
 // with implements Figure.With.
@@ -384,7 +394,7 @@ func (b rowsBody) with(f *Figure, finish Finish) (*Figure, error) {
 	if finish.isZero() {
 		return &out, nil
 	}
-	out.body, out.notes = b.onAxes.body, nil
+	out.body, out.notes, out.caveats = b.onAxes.body, nil, nil
 	if f.Caption == b.caption {
 		out.Caption = b.onAxes.Caption
 	}

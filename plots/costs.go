@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 	"fence/plots/internal/numfmt"
 )
@@ -73,8 +74,7 @@ func (o Costs) Figure(f frame.Frame) (*Figure, error) {
 		t.fail("measure %q: no row has it; there is nothing to draw; %s", o.Measure, strings.Join(missing, "; "))
 		return nil, t.err()
 	}
-	notes := sliceutil.Map(missing, func(note string) string { return note + "." })
-	notes = append(notes, sliceutil.Where(strings.Split(o.Note, "\n"), func(s string) bool { return s != "" })...)
+	notes := sliceutil.Where(strings.Split(o.Note, "\n"), func(s string) bool { return s != "" })
 	var body chartBody
 	switch {
 	case o.X == "":
@@ -85,16 +85,22 @@ func (o Costs) Figure(f frame.Frame) (*Figure, error) {
 		body = d.linesBody(t)
 	}
 	body.LegendBelow = true
+	body.subject = yAgainstX(f, []string{"algorithm"}, Facets{})
+	if o.X == "" {
+		body.subject = func(c *chart.Chart) subject {
+			return subject{canvas.PlainText(axisWords(c.X)), " by algorithm"}
+		}
+	}
 	body.describe = func(c *chart.Chart) (caption, alt string) {
-		lead, alt := d.words(c)
-		return sentences(append([]string{lead, sourceOf(f), d.key(c.Y.Log)}, notes...)...), alt
+		return sentences(d.key(c.Y.Log), sentences(notes...), sentences(missing...)), d.alt(c)
 	}
 	fig, err := t.figure(body, cmp.Or(o.Title, textutil.Capitalize(inWords(t.f, o.Measure))), Finish{})
 	if err != nil {
 		return nil, err
 	}
 	fig.widen(costsWidth)
-	fig.notes = notes
+	fig.notes = []string{sentences(partsOf(f).Setup(), sentences(notes...))}
+	fig.caveats = sliceutil.Map(missing, func(note string) string { return note + "." })
 	return fig, nil
 }
 

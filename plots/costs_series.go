@@ -277,8 +277,8 @@ func (d costsData) hasWhiskers(log bool) bool {
 	return slices.ContainsFunc(d.points(), func(q costPoint) bool { return q.low < q.high && !q.isLimit(log) })
 }
 
-// words returns the first sentence of the caption, and the alternative text.
-func (d costsData) words(c *chart.Chart) (lead, alt string) {
+// alt returns the alternative text.
+func (d costsData) alt(c *chart.Chart) string {
 	measure, against := c.X, " by algorithm"
 	if xs := inUnit(c.X, d.xs()); d.o.X != "" {
 		measure, against = c.Y, ". The x axis shows "+quotedLabel(c.X)+", "+rangeText(xs[0], xs[len(xs)-1], "at ")
@@ -292,8 +292,7 @@ func (d costsData) words(c *chart.Chart) (lead, alt string) {
 		}
 		return text
 	})
-	lead = "The chart shows " + uncapitalized(measure.Label)
-	return canvas.PlainText(lead), sentences(lead+against, sentences(trends...))
+	return sentences("The chart shows "+uncapitalized(measure.Label)+against, sentences(trends...))
 }
 
 // trend describes the means of a series in the unit of an axis.

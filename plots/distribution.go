@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sort"
 
+	"fence/fencekit/frame"
+	"fence/internal/evidence"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -172,18 +174,18 @@ func checkNoLineNames(c *chart.Chart) error {
 	return nil
 }
 
-// sizes gives the number of values, and that of each group if there are a few.
-func sizes(groups []valueGroup) string {
-	total := 0
-	for _, g := range groups {
-		total += len(g.sorted)
+// sizes says how many values the series have, unless each has one for every trial of its setting.
+func sizes(groups []valueGroup, f frame.Frame) string {
+	counts := sliceutil.Map(withValues(groups), func(g valueGroup) int { return len(g.sorted) })
+	least, most := slices.Min(counts), slices.Max(counts)
+	trials := evidence.OfKind(f.Notes(), evidence.Trials)
+	switch {
+	case least < most:
+		return "The series have " + frame.Grouped(int64(least)) + " to " + frame.Counted(most, "value")
+	case len(trials) == 1 && int(trials[0].Value) == most:
+		return ""
 	}
-	text := "The chart is based on " + numfmt.Fixed(float64(total), 0) + verb(total, " value", " values")
-	if len(groups) > 1 && len(groups) <= mostSeries() {
-		size := func(g valueGroup) string { return numfmt.Fixed(float64(len(g.sorted)), 0) }
-		text += " (" + byGroup(groups, size) + ")"
-	}
-	return text
+	return verb(len(counts), "The series has ", "Each series has ") + frame.Counted(most, "value")
 }
 
 // allOf returns the values of all groups.

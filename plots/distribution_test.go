@@ -37,7 +37,7 @@ func TestADistributionWithMissingValuesIsABound(t *testing.T) {
 	for tail, bound := range map[bool]string{false: "a lower bound", true: "an upper bound"} {
 		figure := frame.Must(ECDF{Column: "took", Tail: tail}.Figure(f))
 		for text, wanted := range map[string][]string{
-			figure.Caption: {"The median is between 2 and 3", bound, ". Up to 5 runs"},
+			figure.Caption: {bound, ". Up to 5 runs"},
 			figure.Alt:     {"median is between 2 and 3", "p99 is at least 4", bound},
 		} {
 			for _, want := range wanted {

@@ -41,8 +41,9 @@ func (o groupChart) dots(groups, series []string, rows map[[2]string]int) (*Figu
 		columns: []frame.Column{computed(unit), frame.Strings(by, dots.panels[0].names())},
 		points:  dots.points(),
 		describe: func(c *chart.Chart) (caption, alt string) {
-			return captioned(sourceOf(t.f), counters, dots, c.X), dots.alt(what, c.X.Log)
+			return whiskerSentences(counters, dots, c.X), dots.alt(what, c.X.Log)
 		},
+		subject: func(c *chart.Chart) subject { return subject{canvas.PlainText(axisWords(c.X)), " by " + by} },
 	}, o.title, Finish{})
 }
 

@@ -198,8 +198,8 @@ func (b dotChart) lead() string {
 	return text
 }
 
-// captioned returns the caption: the main values, the caption of the frame, and what the whiskers are.
-func captioned(caption string, counters []dotCounter, dots dotChart, axis chart.Axis) string {
+// whiskerSentences says what the whiskers of a chart of counters are.
+func whiskerSentences(counters []dotCounter, dots dotChart, axis chart.Axis) string {
 	method, without := "", []string{}
 	for _, c := range counters {
 		if !slices.ContainsFunc(c.values, dotValue.limited) {
@@ -216,7 +216,7 @@ func captioned(caption string, counters []dotCounter, dots dotChart, axis chart.
 		lacking = "These have no whiskers: " + strings.Join(without, ", ")
 	}
 	lows := sliceutil.Map(sliceutil.Where(dots.values(), dotValue.limited), func(v dotValue) float64 { return v.low })
-	return sentences(dots.lead(), caption, method, lacking, openSentence(axis, lows))
+	return sentences(method, lacking, openSentence(axis, lows))
 }
 
 // limited says whether a value has an interval.

@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
+	"fence/internal/experiment/captions"
 	"fence/internal/sliceutil"
 	"fence/internal/timetext"
 	"fence/plots/internal/numfmt"
@@ -62,8 +63,9 @@ func (o Drift) Figure(f frame.Frame) (*Figure, error) {
 	}
 	b := barTable{subtitle: "Writes that pass the expiry check although the lease is over", totals: true}
 	b.panels = []barPanel{panel}
-	note := sentences(fast, b.intervalNote(t.intervalOf("sent_over")), sourceOf(f))
-	return rowsFigure(b.body, cmp.Or(o.Title, "Which clock errors a margin absorbs"), note, b.alt(), nil), nil
+	note := sentences(fast, b.intervalNote(t.intervalOf("sent_over")))
+	title := cmp.Or(o.Title, "Which clock errors a margin absorbs")
+	return rowsFigure(b.body, captions.Of(f), title, b.subject()+", by clock error and margin", note, b.alt(), nil), nil
 }
 
 // clockWords returns the name of a clock, and the size of its error.

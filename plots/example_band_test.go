@@ -37,7 +37,7 @@ func ExampleBand() {
 	}
 	fmt.Println(figure.Caption)
 	// Output:
-	// 21 of 180 values lie outside the bound. For “good”, the value lies between 0 and 2.9 ms. For “bad”, the value lies between −7.1 and 0 ms.
+	// Offset against time, by clock. 21 of 180 values lie outside the bound.
 }
 
 func init() { gallery = append(gallery, drawn{"band", sawtooth}) }

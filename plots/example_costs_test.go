@@ -40,7 +40,7 @@ func ExampleCosts() {
 	// Output:
 	// Messages per entry
 	//
-	// The chart shows messages per entry. What mutual exclusion costs. Points are simulation results. Wide lines show what theory predicts. Whiskers are the intervals.
+	// Messages per entry against processes (n), by algorithm. What mutual exclusion costs. Points are simulation results. Wide lines show what theory predicts. Whiskers are the intervals.
 	//
 	// The chart shows messages per entry. The x axis shows “processes (n)”, from 4 to 16. For “coordinator” and “with-token”, the simulated cost is 3. Theory predicts 3. For “everybody”, the simulated cost goes from 6 to 30. Theory predicts 2(n−1). For “quorum”, the simulated cost goes from 7.9 to 23.9.
 }

@@ -88,17 +88,9 @@ func ExampleMargin_postures() {
 	}
 	fmt.Println(strings.NewReplacer(". ", ".\n", "; ", ";\n", ", ", ",\n").Replace(figure.Caption))
 	// Output:
-	// As the margin grows,
-	// the share of writes stopped goes from 26 % to 94 % with expiry check.
-	// It goes from 26 % to 94 % with check and fencing.
-	// As the margin grows,
-	// the value of unlocked writes applied (per trial) goes from 0.425 to 0.025 with expiry check.
-	// It goes from 0.4 to 0.025 with check and fencing.
-	// As the margin grows,
-	// the value of lost updates (per trial) goes from 0.1 to 0 with expiry check.
-	// It goes from 0.05 to 0 with check and fencing.
-	// 40 trials (seeds 1 to 40) used rmw true;
-	// fence 0.6.0.
+	// Share of writes stopped,
+	// unlocked writes applied (per trial) and lost updates (per trial) against the margin of the expiry check.
+	// Each setting has 40 trials.
 	// Bands are 95 % intervals.
 	// Where no event was seen,
 	// an open triangle marks the upper limit.

@@ -12,7 +12,9 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"fence/internal/evidence"
+	"fence/internal/experiment/captions"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 )
@@ -34,10 +36,11 @@ type Figure struct {
 	// Origin says what the figure was made from and how to make it again. All formats carry it.
 	Origin Origin
 
-	body  chart.Body
-	wide  vg.Length   // the width that the chart itself has chosen, if any
-	notes []string    // drawn below the body if the caption, which includes them, is not drawn
-	key   *canvas.Key // only in the copy that is being drawn
+	body chart.Body
+	wide vg.Length // the width that the chart itself has chosen, if any
+	// The footer is drawn if the caption, which includes it, is not. Without a title it has only the caveats.
+	notes, caveats []string
+	key            *canvas.Key // only in the copy that is being drawn
 
 	controls string // the values of the notebook controls for which the figure was exported
 }
@@ -50,8 +53,14 @@ func init() {
 func (f *Figure) addCaveats(caveats []string) {
 	for _, text := range caveats {
 		f.Caption = sentences(f.Caption, canvas.Literal(text))
-		f.notes = append(slices.Clip(f.notes), canvas.Literal(text))
+		f.caveats = append(slices.Clip(f.caveats), canvas.Literal(text))
 	}
+}
+
+// setFooter gives the figure the footer that goes with its caption.
+func (f *Figure) setFooter(p captions.Parts, marks ...string) {
+	f.notes = []string{sentences(sentences(marks...), p.Heading, p.Setup())}
+	f.caveats = []string{sentences(textutil.Capitalize(p.Doubts))}
 }
 
 // Origin says what a figure was made from.
@@ -255,10 +264,11 @@ func (f *Figure) captionLines(p *canvas.Renderer, w, height vg.Length) []string 
 		legend = p.Wrap(p.NoteSize, f.key.Legend, w-2*p.Margin())
 	}
 	if !p.Captioned || f.Caption == "" {
-		if _, isLanes := f.body.(sceneBody); isLanes && p.Untitled {
-			return legend
+		footer := f.caveats
+		if !p.Untitled {
+			footer = slices.Concat(f.notes, f.caveats)
 		}
-		for _, note := range f.notes {
+		for _, note := range sliceutil.Where(footer, func(note string) bool { return note != "" }) {
 			legend = append(legend, p.Wrap(p.NoteSize, note, w-2*p.Margin())...)
 		}
 		return legend
@@ -356,8 +366,8 @@ func (f *Figure) Texts() ([]TextBox, error) {
 
 // Text returns the title, the caption and the alternative text, a paragraph each: what stands beside a figure.
 func (f *Figure) Text() string {
-	parts := sliceutil.Where([]string{canvas.PlainText(f.Title), f.said(), f.Alt},
-		func(s string) bool { return s != "" })
+	title, caption, alt := f.Words()
+	parts := sliceutil.Where([]string{title, caption, alt}, func(s string) bool { return s != "" })
 	if f.controls != "" {
 		parts = append(parts, "Controls: "+f.controls)
 	}
@@ -369,27 +379,29 @@ func (f *Figure) Text() string {
 
 // Words returns the title, the caption and the alternative text as plain text has them, for a page about the figure.
 func (f *Figure) Words() (title, caption, alt string) {
-	return canvas.PlainText(f.Title), f.said(), f.Alt
+	caption, omitted := f.said()
+	return canvas.PlainText(f.Title), caption, strings.TrimSpace(f.Alt + " " + omitted)
 }
 
-// said returns the caption as plain text, with the labels that have no room in the figure, and its key.
-func (f *Figure) said() string {
-	var missing canvas.Omissions
+// said returns the caption as plain text, with the labels of events that have no room in the figure, and its key. The
+// second result lists the labels of values that have no room, which the reader of a chart does not miss.
+func (f *Figure) said() (caption, omitted string) {
+	var missing, values canvas.Omissions
 	g, err := f.paint(false, func(p *canvas.Renderer, w, h vg.Length) (vg.Canvas, error) {
-		missing, p.OmittedPoints = canvas.Omissions{}, &missing
+		missing, values, p.OmittedPoints = canvas.Omissions{}, canvas.Omissions{}, &values
 		if s, ok := f.body.(sceneBody); ok && s.hasTags(p) {
 			p.Omitted = &missing
 		}
 		return nowhere(p, w, h)
 	})
 	if err != nil {
-		return canvas.PlainText(f.Caption)
+		return canvas.PlainText(f.Caption), ""
 	}
 	text := strings.TrimSpace(canvas.PlainText(f.Caption) + " " + missing.String())
 	if list := g.key.List(); list != "" {
 		text += " In PNG, PDF and EPS: " + canvas.PlainText(list) + "."
 	}
-	return g.key.Expand(strings.TrimSpace(text), false)
+	return g.key.Expand(strings.TrimSpace(text), false), g.key.Expand(values.String(), false)
 }
 
 // String returns what Text does.

@@ -191,7 +191,7 @@ func TestLimitsAreExactAndWhatTheyCutIsSaid(t *testing.T) {
 			t.Errorf("a stroke from %v to %v leaves the data, %v", low, high, s.data)
 		}
 	}
-	if !strings.Contains(figure.Caption, "17 points lie beyond the axes") {
+	if !strings.Contains(figure.Caption, "5 points lie beyond the axes") { // only those within the limits of x
 		t.Errorf("caption: %s", figure.Caption)
 	}
 }
@@ -217,15 +217,15 @@ func TestAFinishWithoutAPlaceIsRefused(t *testing.T) {
 	mustFail(t, err, "Lower")
 }
 
-func TestCaptionsGoFromLeftToRight(t *testing.T) {
+func TestDescriptionsGoFromLeftToRight(t *testing.T) {
 	for want, ys := range map[string][]float64{
 		"goes from 86.5 to 18.9.":                  {18.9, 40, 86.5},
 		"goes from 1 to 2, with a maximum of 9.":   {2, 9, 1},
 		"is 3 at both ends, with a minimum of 0.5": {3, 0.5, 3},
 	} {
 		figure := frame.Must(plots.Curves{X: "x", Y: "y", Joined: true}.Figure(frameOf(t, map[string][]float64{"x": {3, 2, 1}, "y": ys})))
-		if !strings.HasPrefix(strings.ToLower(figure.Caption), "the chart shows “y”. the value "+want) {
-			t.Errorf("got %q, want %q", figure.Caption, want)
+		if !strings.Contains(figure.Alt, "The value "+want) {
+			t.Errorf("got %q, want %q", figure.Alt, want)
 		}
 	}
 }

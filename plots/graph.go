@@ -44,10 +44,9 @@ func Graph(graphs ...*graph.Graph) (*Figure, error) {
 	}
 	if len(figures) == 1 {
 		f = figures[0]
-		if f.Caption != "" { // it is the key to the marks
-			f.notes = []string{f.Caption}
-		}
 	}
+	// The captions are the key to the marks.
+	f.notes = sliceutil.Distinct(sliceutil.Map(figures, func(panel *Figure) string { return panel.Caption }))
 	f.Width = 0 // the theme's, if the graphs fit into a column
 	if width *= vg.Length(columns); width > SingleColumn {
 		f.widen(max(width, DoubleColumn))

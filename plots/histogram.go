@@ -56,7 +56,7 @@ const mostBins = 60
 func (o Histogram) Figure(f frame.Frame) (*Figure, error) {
 	t := tableOf("histogram", f)
 	options := groupOptions{by: nonEmpty(t.telling(o.By, o.Pooled), nil)}
-	h := histogram{o: o, source: sourceOf(f)}
+	h := histogram{o: o, f: f}
 	h.grouping, h.groups = t.groupsOf(o.Column, t.numbers, options)
 	if err := t.err(); err != nil {
 		return nil, err
@@ -78,6 +78,9 @@ func (o Histogram) Figure(f frame.Frame) (*Figure, error) {
 	body.columns = []frame.Column{c, computed("height")}
 	body.points, body.pointNoun = h.points(), "value"
 	body.check = h.check
+	body.subject = func(c *chart.Chart) subject {
+		return subjectOf(f, "histogram", " of "+axisWords(c.X), h.by, Facets{})
+	}
 	return t.figure(body, o.Title, Finish{Y: Axis{Label: o.YLabel}})
 }
 
@@ -85,7 +88,7 @@ func (o Histogram) Figure(f frame.Frame) (*Figure, error) {
 type histogram struct {
 	grouping
 	o      Histogram
-	source string // the caption of the frame
+	f      frame.Frame
 	unit   string // of the values, if they have one
 	groups []valueGroup
 	edges  []float64
@@ -438,5 +441,5 @@ func (h histogram) describe(c *chart.Chart) (caption, alt string) {
 	if c.X.InUnit(1) != 1 && h.unit != "" {
 		rule += " (widths in " + h.unit + ")"
 	}
-	return sentences(medians(h.groups, c.X), h.source, sizes(h.groups), "The histogram uses "+rule, h.density()), alt
+	return sentences(sizes(h.groups, h.f), "The histogram uses "+rule, h.density()), alt
 }

@@ -10,6 +10,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"fence/fencekit/frame"
+	"fence/internal/experiment/captions"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
@@ -46,7 +47,7 @@ func (o Intervals) Figure(f frame.Frame) (*Figure, error) {
 		return nil, err
 	}
 	fig := newFigure(&chart.Custom{Build: d.build, PlotHeight: d.tall})
-	fig.Title, fig.Caption, fig.Alt = o.Title, sentences(sourceOf(f)), d.alt()
+	fig.Title, fig.Caption, fig.Alt = o.Title, captionWith(captions.Of(f), ""), d.alt()
 	return fig, nil
 }
 

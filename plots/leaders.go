@@ -48,7 +48,7 @@ func Leaders(s *leaders.Story, number int) (*Figure, error) {
 		f.addCaveats([]string{"The times assume that the hosts' clocks agree."})
 	}
 	if left := len(s.Hosts) - len(b.Hosts); left > 0 {
-		f.notes = append(f.notes, fmt.Sprintf("%s with no part in it left out.", counted(left, "host")))
+		f.caveats = append(f.caveats, fmt.Sprintf("%s with no part in it left out.", counted(left, "host")))
 	}
 	f.widen(DoubleColumn)
 	return f, nil

@@ -10,9 +10,10 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/evidence"
+	"fence/internal/experiment/captions"
 	"fence/internal/experiment/tailcaveat"
-	"fence/internal/signature"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 	"fence/plots/internal/chart"
 )
 
@@ -95,15 +96,10 @@ func (o Margin) Figure(f frame.Frame) (*Figure, error) {
 	}
 	fig := newFigure(body)
 	fig.Title, fig.Alt = o.Title, d.alt()
-	fig.Caption = sentences(d.lead(), sourceOf(f), d.notes())
-	runs := signature.BeforeVersion(f.Caption()) // the version would take a second line
-	if d.weighted {
-		fig.notes = []string{d.weightedFootnote(runs)}
-	} else if note := sentences(d.bandNote(), runs); note != "" {
-		fig.notes = []string{note}
-	}
-	inCaption := f.WithoutNotes(func(n frame.Note) bool { return !n.InCaption })
-	fig.notes = append(fig.notes, evidence.Facts(evidence.Caveats(inCaption))...)
+	parts := captions.Of(f)
+	shares := sliceutil.Map(d.panels, (*quantity).name)
+	fig.Caption = captionWith(parts, textutil.Join(shares, "and")+" against the margin of the expiry check", d.notes())
+	fig.setFooter(parts, d.bandNote(), d.yearNote())
 	if d.weighted && f.Notes() == nil { // a table without notes cannot state its own caveat
 		fig.addCaveats(evidence.Facts(evidence.AsCaveats(tailcaveat.AssumedTails)))
 	}

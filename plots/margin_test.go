@@ -166,9 +166,12 @@ func TestMarginExplainsItsBandsInThePicture(t *testing.T) {
 	e.Trials, e.Params.Failover = 20, lease.Lossy
 	for want, margins := range map[string][]time.Duration{"Bands": {0, time.Second}, "Bars": {time.Second}} {
 		f := frame.Must(fencekit.CompareMargins(t.Context(), e, margins))
-		got := joinedTexts(t, marginOf(t, plots.Margin{}, f))
-		if !strings.Contains(got, want+" are 95 % intervals. 20 trials") || !strings.Contains(got, "failover lossy") {
-			t.Errorf("got %q, want %s explained, with the trials and the failover", got, want)
+		got := joinedTexts(t, marginOf(t, plots.Margin{Title: "Margins"}, f))
+		if !strings.Contains(got, want+" are 95 % intervals. Each setting has 20 trials") {
+			t.Errorf("got %q, want %s explained, with the trials", got, want)
+		}
+		if got := joinedTexts(t, marginOf(t, plots.Margin{}, f)); strings.Contains(got, "intervals") {
+			t.Errorf("got %q, want no footer without a title", got)
 		}
 	}
 }

@@ -235,8 +235,14 @@ func (q *quantity) yearMarks() (marks []yearMark) {
 // labelYears adds the year marks of a panel.
 func labelYears(pl *chart.Plot, q *quantity) {
 	for _, m := range q.yearMarks() {
-		pl.Callout(chart.Callout{Wordings: []chart.Phrase{{Plain: m.label}}, Color: pl.P.Muted, Place: chart.AtHeight,
-			Anchor: []chart.XY{{X: pl.X.Min, Y: q.yearly / m.years}}, Optional: true, Small: true})
+		at := q.yearly / m.years
+		place, anchor := chart.AtHeight, []chart.XY{{X: pl.X.Min, Y: at}}
+		if m.years == 1 { // readers look for where a curve crosses it
+			place, anchor = chart.InLine, append(anchor, chart.XY{X: pl.X.Max, Y: at})
+			pl.Add(chart.Line(anchor, draw.LineStyle{Color: pl.P.Muted, Width: pl.P.Hair}))
+		}
+		pl.Callout(chart.Callout{Wordings: []chart.Phrase{{Plain: m.label}}, Color: pl.P.Muted, Place: place,
+			Anchor: anchor, Optional: true, Small: true})
 	}
 }
 

@@ -88,12 +88,12 @@ func TestWeightedMarginSaysWhatIsKnown(t *testing.T) {
 			e.Params.Sources, e.Params.Work = lease.NoSources, dist.Must(dist.Parse("100ms"))
 		}), []string{"0 (impossible in the model)"}, []string{"log scale", "once"}},
 		{"lossy", weightedSweep(t, func(e *fencekit.Experiment) { e.Params.Failover = lease.Lossy }),
-			[]string{"overwrite newer work", "over a higher token", "over the same token", "failover lossy"}, nil},
+			[]string{"overwrite newer work", "over a higher token", "over the same token"}, nil},
 		{"two checks", weightedSweep(t, func(e *fencekit.Experiment) {
 			e.Postures = []lease.Posture{lease.Check, lease.CheckFencing}
 		}), []string{"check and fencing 0 (prevented)"}, []string{"newer grant", "lose an update"}},
 	} {
-		figure := marginOf(t, plots.Margin{}, test.f)
+		figure := marginOf(t, plots.Margin{Title: "Margins"}, test.f)
 		for _, width := range []vg.Length{plots.SingleColumn, plots.DoubleColumn} {
 			figure.Width = width
 			for _, finding := range overlaps(t, figure) {
@@ -170,7 +170,7 @@ func TestChartsOfWeightedRates(t *testing.T) {
 		text, caption string
 	}{
 		{"heat map", heatmap.Figure, mixed, "< 4·10^{−4}", "exactly 0 (prevented)"},
-		{"heat map of limits", heatmap.Figure, onlyLimits("rough", 1e-6).Head(2), "< 9.1", "No cell has an estimate"},
+		{"heat map of limits", heatmap.Figure, onlyLimits("rough", 1e-6).Head(2), "< 9.1", "only in 2 of 2 cells"},
 		{"curves", plots.Curves{X: "margin_ms", Y: rate, By: "posture", LogY: true}.Figure, mixed,
 			"work destroyed per year", "no estimate (rough)"},
 	} {

@@ -9,7 +9,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/arith"
-	"fence/internal/experiment/tailcaveat"
 	"fence/internal/input/duration"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -77,23 +76,6 @@ func (d *marginData) noRateWords(q *quantity) []chart.Phrase {
 	}
 	value := q.weightedWords(d.lines[0].rows[0])[0]
 	return []chart.Phrase{{Bold: value, Plain: "at every margin"}, {Bold: value}}
-}
-
-// weightedFootnote returns the text below the panels. runs describes the experiment. It is included only if the panels
-// cannot be understood without it: if a failover repeats tokens, or a limit comes from the length of a recording.
-func (d *marginData) weightedFootnote(runs string) string {
-	if d.destroying() == lease.NewerOverwritten || slices.Contains(d.limitBases(), tailcaveat.Impossible) {
-		return sentences(d.bandNote(), d.yearNote(), runs)
-	}
-	trials := ""
-	if d.t.has("trials") {
-		counts := d.t.raw("trials")
-		trials = frame.Grouped(int64(slices.Max(counts))) + " trials of rare sampling"
-		if slices.Min(counts) < slices.Max(counts) {
-			trials = "Up to " + trials
-		}
-	}
-	return sentences(d.bandNote(), trials, d.yearNote())
 }
 
 // limitBases returns the distinct bases of the upper limits that are drawn.

@@ -235,7 +235,15 @@ func (q *quantity) subject() string {
 	case q.percent:
 		return "share of " + q.what
 	}
-	return "value of " + q.what + " (" + q.unit + ")"
+	return "value of " + q.name()
+}
+
+// name is like subject, for a phrase without a verb.
+func (q *quantity) name() string {
+	if q.unit == "" || q.percent {
+		return q.subject()
+	}
+	return q.what + " (" + q.unit + ")"
 }
 
 // notes returns the part of the caption that says how to read the figure.

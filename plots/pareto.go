@@ -43,7 +43,7 @@ type Pareto struct {
 func (o Pareto) Figure(f frame.Frame) (*Figure, error) {
 	t := tableOf("pareto", f)
 	o = o.withDefaults(t)
-	d := paretoData{o: o, source: sourceOf(f)}
+	d := paretoData{o: o}
 	_, d.names = t.valueTexts(o.Label)
 	costs, risks := t.numbers(o.Cost), t.numbers(o.Risk)
 	t.loggable(o.Risk, true, risks)
@@ -78,6 +78,7 @@ func (o Pareto) Figure(f frame.Frame) (*Figure, error) {
 		Chart:    &chart.Chart{X: x, Y: y, Marks: d.marks, Series: d.postures, Aspect: 0.85},
 		columns:  t.columns(o.Cost, o.Risk),
 		points:   d.points,
+		subject:  yAgainstX(f, nil, Facets{}),
 		describe: d.describe,
 	}, o.Title, Finish{})
 }
@@ -104,7 +105,6 @@ type paretoData struct {
 	dominated           []bool
 	unseen              []int // the rows whose risk is 0 only because the trials saw no event
 	interval            string
-	source              string // the caption of the frame
 }
 
 // dominated reports for each point whether another is at most as large in both coordinates, and smaller in one.
@@ -261,16 +261,11 @@ func (d paretoData) name(i int) string {
 
 func (d paretoData) describe(c *chart.Chart) (caption, alt string) {
 	front := d.frontier()
-	first, last := front[0], front[len(front)-1]
-	lead := "No point is better than “" + d.name(first) + "” on either axis"
-	if a, b := d.points[first], d.points[last]; first != last {
-		lead = fmt.Sprintf("The frontier of best trade-offs runs from “%s” to “%s”. Along it, %s goes from %s to %s. "+
-			"In return, %s goes from %s to %s",
-			d.name(first), d.name(last), quotedLabel(c.X), c.X.Prose(a.X), c.X.Prose(b.X),
-			quotedLabel(c.Y), d.risk(c.Y, first), d.risk(c.Y, last))
+	whiskers := ""
+	if d.interval != "" && (d.costLows != nil || d.riskLows != nil) {
+		whiskers = "Whiskers are the " + d.interval + "s"
 	}
-	caption = sentences(canvas.PlainText(lead), d.source, openSentence(c.Y, d.riskLows))
-
+	caption = sentences("The line is the frontier of best trade-offs", whiskers, openSentence(c.Y, d.riskLows))
 	parts := sliceutil.Map(front, func(i int) string {
 		return fmt.Sprintf("The point “%s” has a cost of %s and a risk of %s",
 			d.name(i), c.X.Prose(d.points[i].X), d.risk(c.Y, i))

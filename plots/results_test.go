@@ -196,7 +196,7 @@ func TestFiguresSayWhatWasNotMeasured(t *testing.T) {
 			[]string{"45 of 60 runs unfinished at medium"}},
 		{limitCurve, []string{"upper limit only", "10^{−18}"}, []string{"Bands and whiskers"}},
 		{unfinishedCDF, []string{"2 of 4 runs unfinished", "none: no values"},
-			[]string{"at most 8 for “half” and unknown for “none”", "that curve is a lower bound",
+			[]string{"median is at most 8", "that curve is a lower bound",
 				"No curve is drawn for 2 of 2"}},
 		{emptyPanel, []string{"undefined: 0 of 0"}, []string{"Undefined: 0 of 0 in 2 of 4 cells"}},
 		{costsWithGaps, []string{"no value", "some runs do not end", "none seen: upper limit"},
@@ -210,8 +210,8 @@ func TestFiguresSayWhatWasNotMeasured(t *testing.T) {
 			}
 		}
 		for _, want := range c.caption {
-			if !strings.Contains(figure.Caption, want) {
-				t.Errorf("got caption %q, want %q in it", figure.Caption, want)
+			if !strings.Contains(figure.Text(), want) {
+				t.Errorf("got the texts %q, want %q in them", figure.Text(), want)
 			}
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/internal/experiment/captions"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -48,8 +49,9 @@ func (o Postures) Figure(f frame.Frame) (*Figure, error) {
 	if bars == nil {
 		return figure, nil
 	}
-	note := sentences(bars.note(t.intervalOf(c.usual...)), sourceOf(f))
-	return rowsFigure(bars.body, c.title, note, bars.alt(), figure.body.(rowsBody).onAxes), t.err()
+	note, onAxes := bars.note(t.intervalOf(c.usual...)), figure.body.(rowsBody).onAxes
+	return rowsFigure(bars.body, captions.Of(f), c.title, bars.subtitle+", by protection", note, bars.alt(), onAxes),
+		t.err()
 }
 
 // scores are the counters that a comparison on axes shows by default.
@@ -202,9 +204,11 @@ func (o groupChart) figure() (*Figure, error) {
 	if o.arrange != nil {
 		rowNote = o.arrange(&b)
 	}
-	note := sentences(rowNote, o.omittedDamage(names, of), b.intervalNote(t.intervalOf(names...)), sourceOf(t.f))
+	note := sentences(rowNote, o.omittedDamage(names, of), b.intervalNote(t.intervalOf(names...)))
 	onAxes, _ := o.dots(groups, series, rows) // nil if the frame lacks a counter that only the axes would show
-	return rowsFigure(b.body, o.title, note, b.alt(), onAxes), nil
+	words := func(column string) string { return inWords(t.f, column) }
+	subject := b.subject() + ", by " + textutil.Join(sliceutil.Map(nonEmpty(o.group, []string{o.by}), words), "and")
+	return rowsFigure(b.body, captions.Of(t.f), o.title, subject, note, b.alt(), onAxes), nil
 }
 
 // fill adds the panels to a table.

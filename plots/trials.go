@@ -10,6 +10,7 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/frame"
+	"fence/internal/experiment/captions"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
@@ -58,7 +59,8 @@ func (o Trials) Figure(f frame.Frame) (*Figure, error) {
 		bin := slices.IndexFunc(d.bins, func(bin [2]float64) bool { return v <= bin[1] })
 		d.counts[slices.Index(postures, of[row])][bin]++
 	}
-	return rowsFigure(d.body, cmp.Or(o.Title, d.title()), sentences(sourceOf(f)), d.alt(), nil), nil
+	subject := "Histogram of the " + d.words.what + " in a trial, by posture"
+	return rowsFigure(d.body, captions.Of(f), cmp.Or(o.Title, d.title()), subject, "", d.alt(), nil), nil
 }
 
 // countBins returns bins of a round width that cover a range of counts. Zero has a bin of its own.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/experiment/captions"
 	"fence/internal/experiment/spantree"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -32,7 +33,8 @@ func Waterfall(l *trace.Log) (*Figure, error) {
 		s.Name, s.Service = canvas.Literal(s.Name), canvas.Literal(s.Service)
 	}
 	w := newWaterfall(all)
-	f := rowsFigure(w.body, waterfallTitle(l.Header, all), w.note(l.Header, len(all)), w.alt(), nil)
+	f := rowsFigure(w.body, captions.Parts{}, waterfallTitle(l.Header, all), "The spans of the trace over time",
+		w.note(l.Header, len(all)), w.alt(), nil)
 	f.Origin = originOf(l.Header)
 	return f, nil
 }

@@ -294,5 +294,5 @@ func TestTheReportSavesItsCaveats(t *testing.T) {
 
 func TestLaTeXPrintsTheWholeCaption(t *testing.T) {
 	text := saveQuietly(t, "grid --vary margin=0s,250ms --vary clients=2,5 --end finish", "tex")
-	Mentions(t, text, "margin (0s, 250ms)", "clients (2, 5)", "end finish")
+	Mentions(t, text, "by margin, clients and posture", "each setting has 50 trials", "confidence intervals")
 }

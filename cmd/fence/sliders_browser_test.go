@@ -3,8 +3,10 @@
 package main
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
+	"image/png"
 	"os"
 	"slices"
 	"strings"
@@ -15,9 +17,11 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit/frame"
 	"fence/fencekit/study"
 	"fence/internal/notebook/sweepcache"
+	"fence/internal/sliceutil"
 	"fence/internal/sliderhtml"
 )
 
@@ -93,14 +97,21 @@ func TestBrowserSliders(t *testing.T) {
 		}
 	})
 	t.Run("PNG", func(t *testing.T) {
-		const width = `new Promise(go => {
-			URL.createObjectURL = blob => (go(createImageBitmap(blob).then(image => image.width)), "");
+		const saved = `new Promise(go => {
+			URL.createObjectURL = blob => (go(blob.arrayBuffer().then(bytes => [...new Uint8Array(bytes)])), "");
 			HTMLAnchorElement.prototype.click = () => {};
+			slide(1, 0);
 			press("Download PNG");
 		})`
-		if got := awaited[int](t, b, width); got < 988 || got > 992 {
-			t.Errorf("the PNG is %d pixels wide, want 3.3 in at 300 dpi", got)
+		file := sliceutil.Map(awaited[[]int](t, b, saved), func(n int) byte { return byte(n) })
+		size := frame.Must(png.Decode(bytes.NewReader(file))).Bounds() // it checks the sum of every chunk
+		if size.Dx() < 988 || size.Dx() > 992 {
+			t.Errorf("the PNG is %d pixels wide, want 3.3 in at 300 dpi", size.Dx())
 		}
+		if _, height, _ := f.At("5s", 2).Figure().Size(); float64(size.Dy()) < (height.Points()+10)*300/72 {
+			t.Errorf("the PNG is %d pixels high, which leaves no line for the sliders' values", size.Dy())
+		}
+		Mentions(t, string(file), "pHYs\x00\x00\x2e\x23", "Command\x00", "study.Sweep(", "lease 5s")
 	})
 	t.Run("keyboard and pin", func(t *testing.T) { b.pinsByKeyboard(t, f) })
 	t.Run("mouse and touch", func(t *testing.T) { b.pointsAtCells(t, table) })

@@ -10,7 +10,10 @@ import (
 
 var pausedHolders = leadership.Excuse{Rule: Exclusion, Count: countOverlaps,
 	Remark: "note: pauses violated the rule “mutual exclusion”, as they can under any setting: " +
-		"a paused client counts as a holder until it learns that its lease is over"}
+		pausedHolder,
+	Definition: "for mutual exclusion, " + pausedHolder}
+
+const pausedHolder = "a paused client counts as a holder until it learns that its lease is over"
 
 // countOverlaps counts the times that two clients acted as holders because of a pause, and for another reason. The
 // audit lists only the first few of a run.

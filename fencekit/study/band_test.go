@@ -19,9 +19,9 @@ b,2,0,-0.001,0.001,4
 func ExampleFigure_Band() {
 	t := From(frame.Must(frame.ReadCSV(strings.NewReader(boundedOffsets))), "host")
 	_, caption, _ := t.Plot("at", "offset").Band("low", "high").Words()
-	fmt.Println(strings.Split(caption, ".")[0])
+	fmt.Println(caption)
 	// Output:
-	// 1 of 4 values lies outside the bound
+	// Offset against at, by host. 1 of 4 values lies outside the bound.
 }
 
 func TestBandKeepsEarlierAndLaterSettings(t *testing.T) {

@@ -53,5 +53,5 @@ func bars(f Figure) (*plots.Figure, error) {
 	}
 	return plots.Bars{
 		X: x, Y: y, By: by, Names: f.names, Facets: f.facets, Stacked: f.stacked, HideNumbers: f.hidesNumbers(),
-	}.Figure(t.f)
+	}.Figure(f.captioned(t, by...))
 }

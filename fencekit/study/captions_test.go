@@ -142,7 +142,7 @@ func TestCaptionsRepeatTheWarningsOfAFamily(t *testing.T) {
 
 func TestAHeatMapCountsTiedCells(t *testing.T) {
 	f := frame.Must(frame.ReadCSV(strings.NewReader("x,y,z\n1,1,2\n1,2,2\n2,1,2\n2,2,5\n")))
-	if _, caption, _ := From(f, "x", "y").Heatmap("x", "y", "z").Words(); !strings.Contains(caption, "2 in 3 cells") {
-		t.Errorf("got %q", caption)
+	if _, _, alt := From(f, "x", "y").Heatmap("x", "y", "z").Words(); !strings.Contains(alt, "2 in 3 cells") {
+		t.Errorf("got %q", alt)
 	}
 }

@@ -72,7 +72,7 @@ func distribution(f Figure) (*plots.Figure, error) {
 		chart.By, chart.AndBy = by[0], by[1:]
 	}
 	chart.Pooled = len(by) == 0
-	made, err := chart.Figure(t.f)
+	made, err := chart.Figure(f.captioned(t, by[:min(1, len(by))]...))
 	if err != nil {
 		return nil, err
 	}

@@ -83,7 +83,8 @@ func TestDistributionsReportWhatTheyCannotShow(t *testing.T) {
 	wantAll(t, "LogX", mistake(func() { histogram.LogX().Figure() }), "needs bins above 0")
 }
 
-func TestCaptionsSeparateNumbersFromNames(t *testing.T) {
-	caption := readText(t, twoPostures).Where("posture", "check").CDF("x").By("n").Figure().Caption
-	wantAll(t, "the caption", caption, "The median is 5 for “n 1” and 7 for “n 2”", "4 values (2 in each group)")
+func TestDescriptionsSeparateNumbersFromNames(t *testing.T) {
+	f := readText(t, twoPostures).Where("posture", "check").CDF("x").By("n").Figure()
+	wantAll(t, "the description", f.Alt, "The median is 5 for “n 1” and 7 for “n 2”")
+	wantAll(t, "the caption", f.Caption, "Each series has 2 values")
 }

@@ -215,7 +215,9 @@ func (t Table) hiddenDifferences() string {
 	if slices.Contains(differingSettings(t.origins()), "end") { // a sweep chooses it by itself
 		differing = sliceutil.Distinct(append(differing, "end"))
 	}
-	hidden := t.withoutColumn(differing)
+	hidden := sliceutil.Where(t.withoutColumn(differing), func(name string) bool {
+		return name != "fault" || t.notes(evidence.Faults) == nil // the caption names the faults
+	})
 	if hidden == nil {
 		return ""
 	}

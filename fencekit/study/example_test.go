@@ -16,7 +16,7 @@ func Example() {
 	first := strings.Split(figure.Figure().Caption, ". ")[:3]
 	fmt.Println(strings.Join(first, ".\n"))
 	// Output:
-	// Upper panel: The chart shows “Aborted (%)”.
-	// For “lease 3 s”, the value goes from 25.9 to 78.9.
-	// For “lease 5 s”, the value goes from 22.5 to 25.9
+	// Aborted (%) (upper panel) and work destroyed per trial (lower panel) against safety margin δ, by lease.
+	// Each setting has 50 trials.
+	// The results are for posture check
 }

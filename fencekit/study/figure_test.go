@@ -357,11 +357,8 @@ func TestACurveThatBendsBackFollowsItsParameter(t *testing.T) {
 		if !d.hasLine(p.at(20, 2), p.at(60, 3), p.at(100, 6), p.at(90, 15), p.at(70, 40)) {
 			t.Errorf("%s: the points are not joined in the order of clients", name)
 		}
-		caption := f.Figure().Caption
-		if !strings.Contains(caption, "value goes from 2 to 40") ||
-			!strings.Contains(caption, "clients, from 1 to 32") {
-			t.Errorf("%s: %s", name, caption)
-		}
+		wantAll(t, name, f.Figure().Alt, "value goes from 2 to 40")
+		wantAll(t, name, f.Figure().Caption, "clients goes from 1 to 32")
 		labelled := f.LabelPoints(1, 32)
 		if timesIn(labelled, "labels: clients") != 1 || timesIn(labelled, "32") != 1 || timesIn(labelled, "16") != 0 {
 			t.Errorf("%s: the labels are %q", name, textsIn(labelled))
@@ -412,7 +409,7 @@ func TestACDFOfTrialsSplitsByWhatMatters(t *testing.T) {
 	trials := Sweep("clients=2,4", "trials=30", "rows=trials")
 	held := trials.CDF("both_held").By("clients").Tail().LogY()
 	caption := held.Figure().Caption
-	if !strings.Contains(caption, "Posture makes no difference") || !strings.Contains(caption, "60 values") {
+	if !strings.Contains(caption, "Posture makes no difference") || !strings.Contains(caption, "30 trials") {
 		t.Errorf("caption: %s", caption)
 	}
 	if f := trials.CDF("unlocked_applied").By("clients"); timesIn(f, "fencing") != 1 || timesIn(f, "4 clients") != 1 {
@@ -527,7 +524,7 @@ func TestCaptionsSayWhatCouldMislead(t *testing.T) {
 		"Taken over all values of lease and margin":  small().CDF("abort_pct"),
 		"Postures are alternatives": small().Where("lease", "3s").Bars("margin",
 			"sent").Stacked(),
-		"of “Wait” in milliseconds. The median is 2. The maximum is 9": tail,
+		"Upper tail of wait.": tail,
 	} {
 		wantAll(t, "the caption", f.Figure().Caption, want)
 	}

@@ -3,6 +3,7 @@ package study
 import (
 	"math"
 	"slices"
+	"strings"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
@@ -107,6 +108,12 @@ func (t Table) withinRanges(c frame.Column, r cellRanges) Table {
 		if c.Kind() != frame.Float { // its cells cannot be replaced
 			open[row] = open[row] || x != skipping[row]
 		}
+		if c.Role().Limit && c.Kind() == frame.Float && !math.IsNaN(finite(x)) { // cover the intervals of both bounds
+			open[row] = false
+			if strings.HasSuffix(c.Name, "_low") {
+				values[row] = r.lower[row]
+			}
+		}
 		if r.low != nil && open[row] {
 			r.low[row], r.high[row] = finite(r.low[row]), finite(r.high[row])
 			hasLimits = hasLimits || !math.IsNaN(r.high[row])
@@ -124,7 +131,8 @@ func (t Table) withinRanges(c frame.Column, r cellRanges) Table {
 	limit := c.Role()
 	limit.Limit = true
 	for _, column := range []frame.Column{frame.Floats(c.Name+"_low", r.low), frame.Floats(c.Name+"_high", r.high)} {
-		t.f = nb.Must(t.f.With(column.WithRole(limit))).WithNotes(c.Notes, column.Name)
+		column = column.WithRole(limit).WithMeta(frame.Meta{Unit: c.Meta.Unit})
+		t.f = nb.Must(t.f.With(column)).WithNotes(c.Notes, column.Name)
 	}
 	return t
 }

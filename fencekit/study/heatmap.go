@@ -43,7 +43,7 @@ func heatmap(f Figure) (*plots.Figure, error) {
 	}
 	t, facets := f.heatmapFacets()
 	chart.Facets = facets
-	made, err := chart.Figure(t.f)
+	made, err := chart.Figure(f.captioned(t))
 	if err == nil && chart.Facets.Columns != "" && t.combinations(chart.Facets.Columns) > 1 {
 		made.Width = plots.DoubleColumn
 	}

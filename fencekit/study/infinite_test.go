@@ -24,6 +24,6 @@ func TestAnInfiniteEstimateShowsItsLowerLimit(t *testing.T) {
 		}
 	}
 	only := table.Where("n", 3)
-	wantAll(t, "a single row", only.Plot("n", "mtbf").Figure().Caption, "at least 1.7")
+	wantAll(t, "a single row", only.Plot("n", "mtbf").Figure().Alt, "at least 1.7")
 	wantAll(t, "a single cell", strings.Join(textsIn(only.Heatmap("n", "size", "mtbf")), "\n"), "lower limit only")
 }

@@ -46,7 +46,7 @@ func TestAllFormatsShareOneLayout(t *testing.T) {
 	table := quietLeaders().Select("takeover", "overlap_s_per_hour").Relabel("algorithm", "etcd", "<b>&")
 	for _, format := range []string{"txt", "md", "html", "tex"} {
 		text := strings.ReplaceAll(string(nb.Must(table.Bytes(format))), "&nbsp;", " ")
-		wantAll(t, format, text, "15 s", "takeover", "none seen", "4 runs.", "processes 3")
+		wantAll(t, format, text, "15 s", "takeover", "none seen", "4 runs with", "processes 3")
 		if format != "txt" && strings.Contains(text, "<b>&") {
 			t.Errorf("%s does not escape the user's text:\n%s", format, text)
 		}

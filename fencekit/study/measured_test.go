@@ -34,7 +34,7 @@ func TestALineBreaksWhereLeastFoundNothing(t *testing.T) {
 			wantShown(t, f, "not reached", ". undecided ")
 		}
 	}
-	wantShown(t, least.Bars("n", "m"), "undecided", "For “N 2”, the value is not reached")
+	wantShown(t, least.Bars("n", "m"), "undecided", "not reached at N 2")
 	wantShown(t, least.Plot("m", "risk"), "2 rows not shown: not reached, undecided", "not reached at n 2")
 	d := drawn(least.Plot("n", "m"))
 	if p := d.panels[0]; !d.hasLine(p.at(4, 1), p.at(5, 1)) {
@@ -47,7 +47,7 @@ func TestABaselineIsZeroAndNamed(t *testing.T) {
 	s := Sweep("margin=0s,250ms,2s", "lease=3s,5s", "postures=check", "versus=margin:250ms", "trials=50")
 	one := s.Where("lease", "3s")
 	for _, f := range []Figure{one.Plot("margin", y), one.Bars("margin", y), s.Heatmap("margin", "lease", y)} {
-		wantShown(t, f, "baseline: margin 250ms", "Differences are relative to margin 250ms")
+		wantShown(t, f, "baseline: margin 250ms", "The baseline is margin 250ms")
 		if slices.Contains(textsIn(f), "no value") {
 			t.Errorf("%s: the baseline is drawn as a gap", f.kind)
 		}

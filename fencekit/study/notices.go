@@ -37,8 +37,8 @@ func (f Figure) warnOfDrawing(made plots.Figure) {
 	if method == "" {
 		return
 	}
-	made.Caption = "" // Words then returns only its remarks on what did not fit
-	if _, remarks, _ := made.Words(); remarks != "" {
+	made.Alt = "" // Words then returns only its remarks on what did not fit
+	if _, _, remarks := made.Words(); remarks != "" {
 		warn([]string{method + ": " + remarks + " Enlarge the figure, or " + remedy + "."})
 	}
 }

@@ -1,7 +1,6 @@
 package study
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 
@@ -13,16 +12,6 @@ import (
 // Versions up to 0.5.0 stored no notes. This file recovers those that follow from a table's columns, its origin and its
 // captions.
 
-// oldCounts matches the parts of a caption that count rows or runs, and so become wrong when the rows change. Its
-// wording is that of those releases, and is frozen. Files keep these parts. Tables and figures omit them, and show what
-// the notes of the remaining cells say.
-var oldCounts = regexp.MustCompile(
-	`; (?:not reached|undecided) in [\d,]+ of [\d,]+ rows?(?:, where precise is false)?` +
-		`|; left out of costs and speeds, since they hang: \d+ of \d+ runs` +
-		`|; [\d,]+ of [\d,]+ runs? (?:was|were) cut off by a limit, such as until, and (?:is|are) not measured` +
-		// Up to 0.6.0, the description of rare sampling included its caveat.
-		`|: the rates hold only if the assumed distributions are accurate far into their tails`)
-
 // withAllNotes prepares a frame for a table. If it has no notes, it gets those that follow from its columns.
 func withAllNotes(f frame.Frame) frame.Frame {
 	if f.Notes() == nil {
@@ -30,8 +19,6 @@ func withAllNotes(f frame.Frame) frame.Frame {
 	}
 	return withCaptionAsNote(f)
 }
-
-func withoutOldCounts(caption string) string { return oldCounts.ReplaceAllString(caption, "") }
 
 // withOldNotes gives a stored frame without notes those that follow from its origin, its short caption and its note on
 // the horizon. Each of the three may be empty.

@@ -68,8 +68,7 @@ func (f Figure) inferredOrder() curveOrder {
 			return leftToRight
 		}
 		o := curveOrder{along: along, split: slices.Concat(leftToRight.split, split), isGuess: true}
-		o.remark = "the table does not declare " + sweepspec.Bare(along) + " as a parameter; " +
-			"to join the points in another order, use Along"
+		o.remark = "the table does not declare " + sweepspec.Bare(along) + " as a parameter"
 		if t.checkSeries(slices.Concat(f.by, o.split)) == nil {
 			return o
 		}

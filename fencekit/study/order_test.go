@@ -58,7 +58,7 @@ func TestTheOrderOfACurve(t *testing.T) {
 			}
 		}
 		caption := f.Figure().Caption
-		if !strings.Contains(caption, c.remark) || strings.Contains(caption, "use Along") != (c.remark != "") {
+		if !strings.Contains(caption, c.remark) || c.remark == "" && strings.Contains(caption, "use Along") {
 			t.Errorf("%s: the caption is %q", name, caption)
 		}
 	}

@@ -57,7 +57,7 @@ func (f Figure) Along(column string) Figure {
 
 // LabelPoints writes next to each point its value of the column that the curve follows; see [Figure.Along]. If values
 // are given, such as "0s" and "1s", it labels only those points. A label that would hide something is left out;
-// the caption lists it, and [Figure.Save] warns.
+// the description lists it, and [Figure.Save] warns.
 func (f Figure) LabelPoints(values ...any) Figure {
 	return f.with("LabelPoints", hasPoints, func(f *Figure) { f.labelPoints, f.labelsAt = true, values })
 }
@@ -105,7 +105,7 @@ func curves(f Figure) (*plots.Figure, error) {
 			return nil, err
 		}
 	}
-	return chart.Figure(t.f)
+	return chart.Figure(f.captioned(t, by[:min(1, len(by))]...))
 }
 
 // possibleParameters guesses the parameters of a table that declares none. They are the columns that come before the

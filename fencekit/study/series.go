@@ -177,18 +177,6 @@ func (t Table) present(name string, by []string) Table {
 	return t.noting(remark)
 }
 
-// notingPosture names the posture in the caption if all rows have the same one, because then no legend does.
-func (t Table) notingPosture() Table {
-	if !t.has("posture") || t.f.Rows() == 0 || t.combinations("posture") > 1 {
-		return t
-	}
-	remark := "posture " + t.column("posture").Text(0)
-	if strings.Contains(t.f.Caption(), remark) {
-		return t
-	}
-	return t.noting("only " + remark)
-}
-
 // coloredLike gives a figure of a single posture the colour that another panel gives to that posture. Otherwise it
 // would take the first colour, which there means another posture.
 func (f Figure) coloredLike(panels []Figure) Figure {

@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/nb"
 	"fence/internal/colname"
 	"fence/internal/evidence"
+	"fence/internal/experiment/captions"
 	"fence/internal/experiment/papertable"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/experiment/sweepspec"
@@ -56,7 +57,8 @@ func (t Table) Parameters() Table {
 		absent := sliceutil.Map(values, func(value string) bool { return value == "" })
 		columns = append(columns, frame.Strings(headings[i], values).WithMissing(absent).WithLabel(headings[i]))
 	}
-	caption := strings.Join(append([]string{"Parameters"}, evidence.Texts(t.f.Notes(), evidence.Summary)...), "; ")
+	clauses := evidence.Texts(t.about().f.Notes(), evidence.Summary)
+	caption := strings.Join(append([]string{"Parameters"}, clauses...), "; ")
 	notes := t.notes(evidence.Sweep, evidence.Changed, evidence.Interrupted)
 	f := evidence.Add(nb.Must(frame.New(columns...)), notes...)
 	return Table{f: f, look: look{Selected: f.Columns()}}.withParameters([]string{"parameter"}).noting(caption)
@@ -104,7 +106,7 @@ type labelledValue struct{ label, value string }
 func (t Table) settingsOf(sweep origin, differing []string) (all []labelledValue) {
 	notes, varied := t.f.Notes(), origin(sweep.text("varied"))
 	used := evidence.UsedSettings(notes)
-	var listed []string
+	listed := []string{"trials", "log"} // the trials come last, and the detail of a log changes no result
 	for _, c := range sliceutil.Map(t.withoutSeed(), t.column) {
 		listed = append(listed, strings.ReplaceAll(settingName(c.Name), "_", "-"))
 		all = append(all, labelledValue{rowinfo.LabelOf(c).Words, listValues(sweepspec.AllTyped(c))})
@@ -115,12 +117,12 @@ func (t Table) settingsOf(sweep origin, differing []string) (all []labelledValue
 		isDefault := slices.Contains([]string{"end=cut", "sampling=plain", "functions=none"}, m.Key+"="+value) &&
 			!slices.Contains(differing, m.Key)
 		isSetting := isUsed || used == nil || slices.Contains([]string{"n", "end", "sampling", "functions"}, m.Key)
-		if isSetting && !isDefault && m.Key != "trials" && !slices.Contains(listed, m.Key) {
+		if isSetting && !isDefault && !slices.Contains(listed, m.Key) {
 			all = append(all, labelledValue{cmp.Or(label, colname.Derived(strings.ReplaceAll(m.Key, "-", "_"))), value})
 		}
 	}
 	if trials := evidence.OfKind(notes, evidence.Trials); trials != nil {
-		count, noun := rangeOfTrials(trials), trials[0].Text+"s"
+		count, noun := captions.RangeOfTrials(trials), trials[0].Text+"s"
 		if len(originsIn(notes)) > 1 { // the rows pool several sweeps
 			count = sweep.text(noun)
 		}
@@ -132,6 +134,15 @@ func (t Table) settingsOf(sweep origin, differing []string) (all []labelledValue
 // valueOf returns the values that a setting without a column has in the rows of a sweep. If they come from presets, it
 // names the algorithm of each.
 func (t Table) valueOf(name string, sweep origin) string {
+	var typed []string
+	for _, text := range evidence.Texts(t.f.Notes(), evidence.Expression) {
+		if value, ok := strings.CutPrefix(text, name+"="); ok {
+			typed = append(typed, value)
+		}
+	}
+	if typed != nil {
+		return listValues(typed)
+	}
 	if value := sweep.settings().text(name); value != "" {
 		if d, err := dist.Parse(value); name == "work" && err == nil && d.IsShare() {
 			return value + " × lease"
@@ -169,8 +180,10 @@ func listValues(values []string) string {
 // readableValue writes a duration as the cell of a table does, and any other value as it is typed.
 func readableValue(value string) string {
 	if d, err := duration.Parse(value); err == nil && strings.Trim(value, "0.") != "" {
-		if d > time.Second { // an expression such as lease/3 gives nine decimals
+		if d > time.Second { // a preset's expression, such as lease/3, gives nine decimals
 			d = d.Round(time.Millisecond)
+		} else if d > time.Millisecond {
+			d = d.Round(time.Microsecond)
 		}
 		return papertable.Duration(d)
 	}

@@ -133,7 +133,7 @@ func TestATipIsAtItsPoint(t *testing.T) {
 
 func TestTheCaptionDescribesOneState(t *testing.T) {
 	_, caption, alt := ragged(t).Plot("load", "y").Slider("n", "disk").Words()
-	if !strings.Contains(caption, "Only n 1, disk hdd") || strings.Contains(caption+alt, "900") {
+	if !strings.Contains(caption, "for n 1, disk hdd") || strings.Contains(caption+alt, "900") {
 		t.Errorf("caption %q, alternative text %q", caption, alt)
 	}
 }

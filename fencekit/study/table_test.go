@@ -122,10 +122,11 @@ func TestWhatVariesIsSplitOffOrNamed(t *testing.T) {
 		t.Errorf("heat map: %q", texts)
 	}
 	trade := s.Where("posture", "check").Plot("abort_pct", "work_destroyed_per_trial")
-	if texts := textsIn(trade); !slices.Contains(texts, "lease 5 s") || !strings.Contains(trade.Figure().Caption, "differ in margin") {
+	if texts := textsIn(trade); !slices.Contains(texts, "lease 5 s") ||
+		!strings.Contains(trade.Figure().Caption, "margin goes from") {
 		t.Errorf("one result over another: %q, %s", texts, trade.Figure().Caption)
 	}
-	gaps := readText(t, "n,kind,y\n2,a,1\n4,a,2\n3,b,\n5,b,\n", "n", "kind").Plot("n", "y").Figure().Caption
+	gaps := readText(t, "n,kind,y\n2,a,1\n4,a,2\n3,b,\n5,b,\n", "n", "kind").Plot("n", "y").Figure().Text()
 	if !strings.Contains(gaps, "“a”, the value goes from 1 to 2") ||
 		!strings.Contains(gaps, "No value at N 3 (b) and N 5 (b)") {
 		t.Errorf("a series without values: %s", gaps)
@@ -137,7 +138,7 @@ func TestWhatVariesIsSplitOffOrNamed(t *testing.T) {
 		"x,y\n1,1\n2,2\n1,3\n2,4\n": "between 1 and 4",
 		"x,y\n1,1\n2,\n3,3\n":       "No value at X 2",
 	} {
-		if got := readText(t, text).Plot("x", "y").Figure().Caption; !strings.Contains(got, want) {
+		if got := readText(t, text).Plot("x", "y").Figure().Text(); !strings.Contains(got, want) {
 			t.Errorf("got %q, want %q in it", got, want)
 		}
 	}

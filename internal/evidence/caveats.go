@@ -92,9 +92,9 @@ func Caveats(f frame.Frame) (caveats []Caveat) {
 		if n.Value != 0 && n.Kind != Horizon && slices.ContainsFunc(OfKind(notes, n.Kind), isAlike) {
 			fact.Text += ", and likewise with other values"
 		}
-		c := Caveat{Fact: withScope(f, fact), Kind: n.Kind, Size: n.Value}
+		c := Caveat{Fact: WithScope(f, fact), Kind: n.Kind, Size: n.Value}
 		if remedies := OfKind(notes, remedyFor+n.Text); len(remedies) > 1 {
-			c.Remedy = withScope(f, remedies[0])
+			c.Remedy = WithScope(f, remedies[0])
 		} else if remedies != nil {
 			c.Remedy = remedies[0].Text
 		}
@@ -129,8 +129,8 @@ func identity(n frame.Note) frame.Note {
 	return frame.Note{Kind: n.Kind, Text: n.Text}
 }
 
-// withScope returns the text of a note, followed by its rows unless every row has it.
-func withScope(f frame.Frame, note frame.Note) string {
+// WithScope returns the text of a note, followed by its rows unless every row has it.
+func WithScope(f frame.Frame, note frame.Note) string {
 	if note.Kind == Horizon { // its size is that of the whole experiment
 		return note.Text
 	}

@@ -41,18 +41,7 @@ func FindMarker(tail []byte, size int64) (found, intact bool) {
 // version matches the name and version of any release.
 const version = `fence\s+(?:% )?\d+\.\d+\.\d+`
 
-var (
-	versionInCaption  = regexp.MustCompile(`; ` + version)
-	versionAndCommand = regexp.MustCompile(version + `.*\n(?:.*\n){0,3}?(?:% |` + "`+" + ` ?)?fence [a-z]`)
-)
-
-// BeforeVersion returns the part of a caption that comes before the version, or all of it if it has none.
-func BeforeVersion(caption string) string {
-	if at := versionInCaption.FindStringIndex(caption); at != nil {
-		return caption[:at[0]]
-	}
-	return caption
-}
+var versionAndCommand = regexp.MustCompile(version + `.*\n(?:.*\n){0,3}?(?:% |` + "`+" + ` ?)?fence [a-z]`)
 
 // HasCommand reports whether a text has a caption with the version, and a command of Fence below it. This identifies a
 // report that was printed to standard output, which has no marker.

@@ -34,19 +34,6 @@ func TestFindMarker(t *testing.T) {
 	}
 }
 
-func TestBeforeVersion(t *testing.T) {
-	for caption, want := range map[string]string{
-		"x; x; fence 0.2.0":                    "x; x",
-		"x; fence 10.0.1. x":                   "x",
-		"x; fence at the storage; fence 0.4.0": "x; fence at the storage",
-		"x":                                    "x",
-	} {
-		if got := BeforeVersion(caption); got != want {
-			t.Errorf("%q: got %q, want %q", caption, got, want)
-		}
-	}
-}
-
 func TestHasCommand(t *testing.T) {
 	for text, want := range map[string]bool{
 		"x; fence 0.4.0\nfence newcommand logs\n":        true,

@@ -283,18 +283,72 @@ const addButton = (bar, textContent, onclick) => {
 const asSVG = async (picture) => new Blob(picture.svg, { type: "image/svg+xml" });
 
 /**
- * Renders a picture at its paper size, with 300 pixels per inch.
+ * Returns a picture with a line below it that names the sliders' values, which only the page would show.
  * @param {Picture} picture
+ * @param {string} setting
+ */
+const labelled = async (picture, setting) => {
+  const source = await (await asSVG(picture)).text();
+  const svg = new DOMParser().parseFromString(source, "image/svg+xml").documentElement;
+  const [left, top, width, height] = (svg.getAttribute("viewBox") ?? "").split(" ").map(Number);
+  if (setting === "" || !(height > 0)) return svg;
+  const line = 12, size = svg.getAttribute("height") ?? "";
+  svg.setAttribute("viewBox", `${left} ${top} ${width} ${height + line}`);
+  svg.setAttribute("height", size.replace(/[\d.]+/, (n) => String(Number(n) * (height + line) / height)));
+  const add = (/** @type {string} */ tag, /** @type {Record<string, string | number>} */ attributes) => {
+    const element = svg.appendChild(svg.ownerDocument.createElementNS(svg.namespaceURI, tag));
+    for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
+    return element;
+  };
+  add("rect", { x: left, y: top + height, width, height: line, fill: "white" });
+  add("text", { x: left + 4, y: top + height + 8, "font-family": "sans-serif", "font-size": 8 }).textContent = setting;
+  return svg;
+};
+
+/**
+ * Returns a chunk of a PNG file.
+ * @param {string} type
+ * @param {Uint8Array} data
+ */
+const chunk = (type, data) => {
+  const bytes = new Uint8Array(data.length + 12), view = new DataView(bytes.buffer);
+  view.setUint32(0, data.length);
+  bytes.set(new TextEncoder().encode(type), 4);
+  bytes.set(data, 8);
+  let crc = ~0;
+  for (const byte of bytes.subarray(4, -4)) {
+    crc ^= byte;
+    for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ 0xedb88320 : crc >>> 1;
+  }
+  view.setInt32(bytes.length - 4, ~crc);
+  return bytes;
+};
+
+/**
+ * Renders a picture at its paper size, with 300 pixels per inch. The file records that, and the picture's origin.
+ * @param {Picture} picture
+ * @param {string} setting
  * @returns {Promise<Blob>}
  */
-const asPNG = async (picture) => {
-  const image = new Image(), scale = 300 / 96;
-  image.src = "data:image/svg+xml," + encodeURIComponent(await (await asSVG(picture)).text());
+const asPNG = async (picture, setting) => {
+  const svg = await labelled(picture, setting);
+  const image = new Image(), dpi = 300, scale = dpi / 96;
+  image.src = "data:image/svg+xml," + encodeURIComponent(new XMLSerializer().serializeToString(svg));
   await image.decode();
   const canvas = Object.assign(document.createElement("canvas"),
     { width: Math.round(image.width * scale), height: Math.round(image.height * scale) });
   canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
-  return new Promise((resolve, reject) => canvas.toBlob((png) => png ? resolve(png) : reject(new Error("no PNG"))));
+  const png = await new Promise((resolve, reject) =>
+    canvas.toBlob((blob) => blob ? resolve(blob) : reject(new Error("no PNG"))));
+  const density = new DataView(new ArrayBuffer(9)), perMetre = Math.round(dpi / 0.0254);
+  density.setUint32(0, perMetre);
+  density.setUint32(4, perMetre);
+  density.setUint8(8, 1); // the unit is the metre
+  const texts = [...svg.getElementsByTagNameNS("urn:fence:figure", "entry")].map((entry) =>
+    chunk("iTXt", new TextEncoder().encode(`${entry.getAttribute("key")}\0\0\0\0\0${entry.textContent}`)));
+  const header = 33; // the signature and IHDR
+  return new Blob([png.slice(0, header), chunk("pHYs", new Uint8Array(density.buffer)), ...texts, png.slice(header)],
+    { type: "image/png" });
 };
 
 /**
@@ -352,7 +406,7 @@ const activate = async (root) => {
   for (const [extension, encode] of Object.entries(packed.download ? { svg: asSVG, png: asPNG } : {})) {
     addButton(buttons, `Download ${extension.toUpperCase()}`, async () => {
       const name = `${packed.download.slice(0, 60)} ${setting()}`.trim();
-      download(await encode(current().pictures[0]), name, extension);
+      download(await encode(current().pictures[0], setting()), name, extension);
     });
   }
   draw();

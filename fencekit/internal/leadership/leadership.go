@@ -104,6 +104,8 @@ type Excuse struct {
 	Rule   string
 	Count  func(*trace.Log) (excused, others int)
 	Remark string // explains such violations on a screen
+	// Definition goes with any count of the violations that includes such ones.
+	Definition string
 }
 
 // A Step holds what happened in one step of time.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"fence/fencekit/frame"
 	"fence/internal/evidence"
@@ -49,17 +50,27 @@ func violations(f frame.Frame) []evidence.Caveat {
 		return nil
 	}
 	var items []string
+	said := "" // the rules of the previous item
+	add := func(algorithm string, rows frame.Frame) {
+		rules, often := describeViolations(rows)
+		if rules != said {
+			algorithm += " violated " + rules
+		}
+		said = rules
+		items = append(items, algorithm+" "+often+whereViolated(rows))
+	}
 	if groups, err := f.GroupBy("algorithm"); err != nil {
-		items = append(items, "an algorithm "+describeViolations(f)+whereViolated(f))
+		add("an algorithm", f)
 	} else {
 		for _, part := range groups.All() {
 			if evidence.OfKind(part.Notes(), evidence.Violated) != nil {
-				algorithm := frame.Must(part.Column("algorithm")).Text(0)
-				items = append(items, algorithm+" "+describeViolations(part)+whereViolated(part))
+				add(frame.Must(part.Column("algorithm")).Text(0), part)
 			}
 		}
 	}
-	return []evidence.Caveat{{Kind: evidence.Violated, Fact: "in this experiment, " + textutil.Join(items, "and")}}
+	ofRules := sliceutil.Where(f.Notes(), func(n frame.Note) bool { return n.Value > 0 })
+	facts := append([]string{textutil.Join(items, "and")}, evidence.Texts(ofRules, evidence.Definition)...)
+	return []evidence.Caveat{{Kind: evidence.Violated, Fact: "in this experiment, " + strings.Join(facts, "; ")}}
 }
 
 // whereViolated names the parameter values to which the violations in some rows are confined, or returns "".
@@ -85,23 +96,23 @@ func whereViolated(rows frame.Frame) string {
 }
 
 // describeViolations says which rules the rows of a frame broke, and how often.
-func describeViolations(f frame.Frame) string {
+func describeViolations(f frame.Frame) (text, often string) {
 	byValue := func(a, b frame.Note) int { return cmp.Compare(a.Value, b.Value) }
 	notes := f.Notes()
 	slices.SortStableFunc(notes, byValue)
-	text := "violated a guaranteed rule"
+	text = "a guaranteed rule"
 	if rules := evidence.Texts(notes, evidence.Rule); rules != nil {
 		quoted := sliceutil.Map(rules, func(rule string) string { return "“" + label.Rule(rule) + "”" })
-		text = "violated the rule " + textutil.Join(quoted, "or")
+		text = "the rule " + textutil.Join(quoted, "or")
 	}
 	if worst := slices.MaxFunc(evidence.OfKind(notes, evidence.Violated), byValue); worst.Value > 0 {
-		return fmt.Sprintf("%s in up to %.3g %% of runs", text, worst.Value)
+		return text, fmt.Sprintf("in up to %.3g %% of runs", worst.Value)
 	}
 	if seed, err := f.Column("seed"); err == nil { // each row is a run
 		isViolation := func(row int) bool { return evidence.OfKind(seed.Notes(row), evidence.Violated) != nil }
-		return text + " in " + textutil.Count(sliceutil.Count(sliceutil.UpTo(f.Rows()), isViolation), "run")
+		return text, "in " + textutil.Count(sliceutil.Count(sliceutil.UpTo(f.Rows()), isViolation), "run")
 	}
-	return text + " in some runs"
+	return text, "in some runs"
 }
 
 // bounds returns a caveat about the columns whose true values may lie outside their intervals, for each reason.

@@ -126,6 +126,11 @@ func (b *builder) addCandidates(t *Table, found frame.Column) {
 // add adds a column to the table. It numbers a heading that an earlier column has, as "a_b" and "a b" would.
 func (b *builder) add(t *Table, c frame.Column) {
 	label := rowinfo.Readable(c)
+	low, hasLimit := b.columns[c.Name+"_low"]
+	if hasLimit && rowinfo.TimeIn(c) != 0 && rowinfo.TimeIn(low) != 0 &&
+		!slices.ContainsFunc(sliceutil.UpTo(c.Len()), func(row int) bool { return !c.Missing(row) }) {
+		label = label.In(rowinfo.UnitOfTime(rowinfo.Readable(low).Unit)) // the cells have only limits
+	}
 	cells := b.cells(c, label)
 	if b.isSetting(c) && rowinfo.TimeIn(c) != 0 {
 		label.Unit = "" // the cells have it

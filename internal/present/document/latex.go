@@ -2,6 +2,7 @@ package document
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -59,7 +60,7 @@ func (d *Document) latex(w *bufio.Writer) error {
 // brackets are, and the caveats. Comments above the table have the other texts. The label is the name of the command.
 func (s *Table) latex(w *bufio.Writer) error {
 	table := &papertable.Table{Head: s.Head, Rows: s.dottedRows(), Right: s.rightUnlessProse(), Labels: s.Labels}
-	caption := slices.Concat([]string{s.Caption}, s.Notes[:min(1, len(s.Notes))], s.Caveats)
+	caption := slices.Concat([]string{cmp.Or(s.InPaper, s.Caption)}, s.Notes[:min(1, len(s.Notes))], s.Caveats)
 	table.Caption = textutil.Sentences("", caption...)
 	if command := strings.Fields(s.Command); len(command) > 1 {
 		table.Label = "tab:" + command[1]

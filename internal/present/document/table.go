@@ -16,6 +16,7 @@ import (
 type Table struct {
 	Answer           string // what the table comes to
 	Caption, Command string // what was run, and how to run it again
+	InPaper          string // replaces Caption in LaTeX, which keeps that as a comment
 	Head             []string
 	Rows             [][]string
 	Labels           int      // columns at the left that say what a row is about, and are repeated when the table is cut

@@ -6,9 +6,11 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/internal/experiment/captions"
 	"fence/internal/experiment/rareresult"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 	"fence/plots"
 )
 
@@ -25,7 +27,6 @@ func (h Heat) Figure(f frame.Frame) (*plots.Figure, error) {
 	figure, err := h.figure(f)
 	if err == nil && rareresult.HasRates(f) {
 		figure.Title += ifTailsHold
-		figure.Caption = strings.TrimSpace(h.LimitsNote(f) + " " + figure.Caption)
 	}
 	return figure, err
 }
@@ -65,7 +66,7 @@ func (h Heat) figure(f frame.Frame) (*plots.Figure, error) {
 		maps = append(maps, figure)
 	}
 	if len(maps) == 1 {
-		maps[0].Title = h.title(f, h.Axes[n-1], h.Axes[n-2]) + "; " + maps[0].Title
+		maps[0].Title = h.title(f, h.Axes[n-1], h.Axes[n-2]) + ", with the posture " + maps[0].Title
 		return maps[0], nil
 	}
 	for _, m := range maps {
@@ -75,10 +76,9 @@ func (h Heat) figure(f frame.Frame) (*plots.Figure, error) {
 	if err != nil {
 		return nil, err
 	}
-	all.Title, all.Caption = h.title(f, h.Axes[n-1], h.Axes[n-2]), f.Caption()
-	if baseline := rowinfo.BaselineOf(f, h.Column).Sentence(); baseline != "" {
-		all.Caption = baseline + ". " + all.Caption
-	}
+	all.Title = h.title(f, h.Axes[n-1], h.Axes[n-2])
+	all.Caption = textutil.Sentences(all.Title, captions.Of(f, h.Column).Setup(),
+		rowinfo.BaselineOf(f, h.Column).Sentence()) + "."
 	return all, nil
 }
 

@@ -97,7 +97,7 @@ func RarePostures(f frame.Frame, unit string) (*plots.Figure, error) {
 		figure, err = figure.With(plots.Finish{X: plots.Axis{Log: true}})
 	}
 	if err == nil && others != nil {
-		figure.Caption = "Not drawn: " + strings.Join(others, "; ") + ". " + figure.Caption
+		figure.Caption += " Not drawn: " + strings.Join(others, "; ") + "."
 	}
 	return figure, err
 }

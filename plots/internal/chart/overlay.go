@@ -22,7 +22,7 @@ func (c *Chart) AddOverlay(o Overlay) {
 		if reflect.DeepEqual(f.LineStyle, plotter.DefaultLineStyle) {
 			styled := *f
 			styled.Color = nil // the theme's ink, once it is known
-			styled.Dashes = overlayDashes[len(c.overlays)%len(overlayDashes)]
+			styled.Dashes = overlayDashes[c.lookOf(o.Name)%len(overlayDashes)]
 			o.Plotter = &styled
 		}
 	}
@@ -32,6 +32,14 @@ func (c *Chart) AddOverlay(o Overlay) {
 		c.X.Include = slices.Concat(c.X.Include, []float64{left, right})
 		c.Y.Include = slices.Concat(c.Y.Include, []float64{low, high})
 	}
+}
+
+// lookOf returns the number of the look for a new overlay. Overlays of one name share a look.
+func (c *Chart) lookOf(name string) int {
+	if i := slices.IndexFunc(c.overlays, func(o Overlay) bool { return o.Name == name }); i >= 0 && name != "" {
+		return i
+	}
+	return len(c.overlays)
 }
 
 // overlayDashes tell apart the functions and layers that have no style of their own.

@@ -150,7 +150,7 @@ func (l *look) length(name string, least float64) (vg.Length, error) {
 func (l *look) on(f *plots.Figure) {
 	f.Theme, f.DPI, f.Title = l.theme, l.dpi, cmp.Or(l.title, f.Title)
 	if l.untitled {
-		f.Title = ""
+		f.Title, f.Theme.Captioned = "", false
 	}
 	if l.width != 0 {
 		f.Width = l.width

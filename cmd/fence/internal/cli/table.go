@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/evidence"
+	"fence/internal/experiment/captions"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 	"fence/report"
@@ -27,6 +28,9 @@ func (o *Output) WriteRows(from views.Origin, f frame.Frame, show func(frame.Fra
 		t.Caption, t.Command = cmp.Or(t.Caption, f.Caption()), o.App.CommandLine()
 		if t.Columns == nil {
 			t.Columns = f.Columns()
+		}
+		if captions.IsShort(f.Notes()) && o.format == "tex" {
+			t.InPaper = captions.Of(f, t.Columns...).ForTable(f, t.Columns)
 		}
 		t.Caveats = o.caveats(slices.Concat(t.Columns, o.shown))
 		d := document.Of(t)

@@ -70,13 +70,14 @@ func TestAGridIsDrawn(t *testing.T) {
 func TestTitlesOfMaps(t *testing.T) {
 	for args, want := range map[string]string{
 		"--vary lease=2s,3s --vary margin=0s,500ms":                                             "Writes aborted (%) by margin and lease",
-		"--vary lease=2s,3s --vary margin=0s,500ms --postures check":                            "Writes aborted (%) by margin and lease; check",
+		"--vary lease=2s,3s --vary margin=0s,500ms --postures check":                            "Writes aborted (%) by margin and lease, with the posture check",
 		"--vary rmw=false,true --vary lease=2s,3s --vary margin=0s,500ms --heat work_destroyed": "Work destroyed (total of 2 trials) by margin and lease",
 		"--vary clock=wall,monotonic":                                                           "Writes aborted (%) by clock and posture",
 
 		"--vary lease=2s,3s": "Writes aborted by lease",
 	} {
-		if out := MustRun(t, Words("grid --trials 2 -f svg "+args)...); !strings.Contains(out, ">"+want+"</text>") {
+		out := MustRun(t, Words("grid --trials 2 -f svg "+args)...)
+		if !strings.Contains(out, "<title>"+want+"</title>") {
 			t.Errorf("%s: want the title %q, got\n%.600s", args, want, out)
 		}
 	}

@@ -201,7 +201,7 @@ func (d *marginFlags) chart(f frame.Frame) (*plots.Figure, error) {
 	}
 	figure, err := m.Figure(f)
 	if err == nil && d.per.given && rareresult.HasRates(f) {
-		figure.Caption = views.RareNotDrawn(f, m.Corruption) + figure.Caption
+		figure.Caption = strings.TrimSpace(figure.Caption + " " + views.RareNotDrawn(f, m.Corruption))
 	}
 	return figure, err
 }

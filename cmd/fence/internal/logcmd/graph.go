@@ -42,7 +42,11 @@ wait-for graph.`,
 		}
 		remarkOnReading(o, l)
 		if cli.IsPicture(o.Format()) {
-			return o.WritePicture(plots.Graph(graphs...))
+			figure, err := plots.Graph(graphs...)
+			if err == nil && len(graphs) > 1 { // with a title, it also gets its key
+				figure.Title = "The graphs of one run"
+			}
+			return o.WritePicture(figure, err)
 		}
 		var titles, from, to, labels []string
 		for _, g := range graphs {

@@ -219,7 +219,7 @@ func measureCosts(o *cli.Output, f *protocol.Family, options protocol.CostOption
 		return rows, nil
 	}
 	rows = evidence.Without(rows, evidence.Assumption)
-	return rows.WithCaption(rows.Caption() + presetLeases(rows)), nil
+	return evidence.Described(rows, evidence.WithoutCaveats(rows).Caption()+presetLeases(rows)), nil
 }
 
 func presetLeases(rows frame.Frame) string {

@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
+	"fence/internal/evidence"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -19,8 +20,7 @@ import (
 type costPicture struct {
 	family  *protocol.Family
 	options protocol.CostOptions
-	measure string   // that the user asks for
-	leftOut []string // twins that nobody asked for
+	measure string // that the user asks for
 }
 
 // newCostPicture fills in from the family's question what the flags leave open. The settings of the options are those
@@ -51,11 +51,6 @@ func newCostPicture(f *protocol.Family, o protocol.CostOptions, sized bool, meas
 	p := costPicture{family: f, measure: measure}
 	if o.Algorithms == nil && q.Twins {
 		o.Algorithms = f.AlgorithmNames()
-	}
-	for _, a := range f.Algorithms {
-		if o.Algorithms == nil && a.Twin {
-			p.leftOut = append(p.leftOut, a.Name)
-		}
 	}
 	o.Written = true
 	p.options = o
@@ -93,7 +88,7 @@ func (p costPicture) figure(rows frame.Frame) (*plots.Figure, error) {
 	if overKnob {
 		chart.XLabel = textutil.Capitalize(q.Axis)
 	}
-	notes := []string{p.setting(varied) + "."}
+	notes := []string{p.setting(varied)}
 	if chart.Measure == q.Measure {
 		chart.YLabel, chart.LogY = textutil.Capitalize(q.Label), q.Log
 		if q.Knob == "" && varied == nil || overKnob {
@@ -105,26 +100,17 @@ func (p costPicture) figure(rows frame.Frame) (*plots.Figure, error) {
 			notes = append(notes, textutil.Capitalize(v.Label(m.Name))+": "+m.Meaning+".")
 		}
 	}
-	notes = append(notes, p.unsafe())
-	if p.leftOut != nil {
-		notes = append(notes, "Algorithms that are broken on purpose were not run: "+strings.Join(p.leftOut, ", ")+".")
-	}
 	chart.Note = strings.Join(notes, "\n")
 	figure, err := views.ForPaper(chart.Figure(rows))
-	if err != nil {
-		return nil, err
+	if err == nil && p.unsafe() != "" {
+		evidence.AddToFigure(figure, []string{p.unsafe()})
 	}
-	// The caption repeats the notes, but it already has the number of runs from the table's caption.
-	figure.Caption = strings.Replace(figure.Caption, " "+p.sampleSize()+".", "", 1)
-	return figure, nil
-}
-
-func (p costPicture) sampleSize() string {
-	return "Each setting has " + textutil.Count(p.options.Runs, "simulated run")
+	return figure, err
 }
 
 // setting says what is the same for all points. Algorithms that are cheap under full load may be dear without.
 func (p costPicture) setting(varied []string) string {
+	const mostNamed = 3 // the origin has all of them
 	s, with := p.options.Settings[0], []string(nil)
 	if p.oneSize() {
 		with = append(with, fmt.Sprint("n = ", s.N))
@@ -134,11 +120,10 @@ func (p costPicture) setting(varied []string) string {
 			with = append(with, knob+" = "+s.Knobs[knob])
 		}
 	}
-	said := p.sampleSize()
-	if with == nil {
-		return said
+	if with == nil || len(with) > mostNamed {
+		return ""
 	}
-	return said + ". Every run uses " + textutil.Join(with, "and")
+	return "Every run uses " + textutil.Join(with, "and") + "."
 }
 
 // unsafe names the algorithms that do not promise what the family is for, which may be why they are cheap.

@@ -22,12 +22,13 @@ func Time(a *cli.App) *cobra.Command {
 	all := []*cobra.Command{
 		bandCommand(a, "offsets",
 			"Show each clock's offset from true time during a run, and its guaranteed error bound",
-			clocksync.Offsets, plots.Band{X: "time_s",
+			clocksync.Offsets, plots.Band{Title: "How far each clock is from true time", X: "time_s",
 				Y: "offset_ms", By: "clock", Joined: true, BandName: "guaranteed bound",
 				XLabel: "time (s)", YLabel: "offset from true time (ms)"}),
 		bandCommand(a, "wedge", "Show how the error of a measured clock offset depends on the round-trip time",
-			clocksync.Samples, plots.Band{X: "delay_ms",
-				Y: "error_ms", BandName: "wedge ± d/2", XLabel: "round trip d (ms)", YLabel: "θ − true offset (ms)"}),
+			clocksync.Samples, plots.Band{Title: "How the error depends on the round trip", X: "delay_ms",
+				Y: "error_ms", BandName: "wedge ± d/2", XLabel: "round trip d (ms)",
+				YLabel: "error θ − true offset (ms)"}),
 		errorsCommand(a),
 	}
 	lesson := func(name, question string, run func(context.Context) (frame.Frame, error)) *cobra.Command {
@@ -71,7 +72,9 @@ func bandCommand(a *cli.App, name, question string, rows func(*trace.Log) (frame
 	return runinput.OnLog(a, cmd, func(o *cli.Output, l *trace.Log) error {
 		f, err := rows(l)
 		if err == nil && cli.IsPicture(o.Format()) {
-			chart.Title, _, _ = clocksync.Family.Logged(l.Header) // another log has no algorithm to name
+			if algorithm, _, _ := clocksync.Family.Logged(l.Header); algorithm != "" {
+				chart.Title += " with the algorithm " + algorithm
+			}
 			return o.WritePicture(chart.Figure(f))
 		}
 		return render.WithAnswer(o, screens.TimeAnswer(cmd.Name()))(f, err)

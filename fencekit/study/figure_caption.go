@@ -1,0 +1,71 @@
+package study
+
+import (
+	"slices"
+	"strings"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/nb"
+	"fence/internal/evidence"
+	"fence/internal/experiment/rowinfo"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+)
+
+// captioned returns the rows of a chart for package plots, which writes the caption from their notes. They have only
+// the caveats of the cells in view. series are the columns whose values [Figure.Names] replaces.
+func (f Figure) captioned(t Table, series ...string) frame.Frame {
+	facts := evidence.Facts(f.inView(t.withNames(series, f.names)).caveats(f.drawnColumns()...))
+	differences := t.hiddenDifferences()
+	t.f = evidence.WithoutCaveats(t.f)
+	if differences != "" {
+		t = t.noting(differences)
+	}
+	if facts == nil {
+		return t.f
+	}
+	return evidence.Add(t.f, evidence.CaptionDoubt(evidence.Warning, strings.Join(facts, " "), 0))
+}
+
+// inView returns the rows within [Figure.XRange], if the figure has curves over a parameter. Otherwise it returns all.
+func (f Figure) inView(t Table) Table {
+	x := f.finish.X
+	if f.chart != curveChart || !isParameter(f.x.column) || named(f.x.column) || x.From == 0 && x.To == 0 {
+		return t
+	}
+	isShown := func(v float64) bool { return !(v < x.From || v > x.To) } // a limit may be NaN
+	t.f = nb.Must(t.f.Mask(sliceutil.Map(rowinfo.Numbers(t.column(f.x.column.Name)), isShown)))
+	return t
+}
+
+// withNames replaces the values of the first of some columns by the names of their combinations, in legend order.
+func (t Table) withNames(series, names []string) Table {
+	keys := sliceutil.Map(sliceutil.UpTo(t.f.Rows()), func(row int) string { return t.describe(series, row) })
+	order := sliceutil.Distinct(keys)
+	if len(series) == 0 || len(order) != len(names) {
+		return t
+	}
+	nameOf := func(key string) string { return names[slices.Index(order, key)] }
+	return t.replacing(t.column(series[0]), frame.ColumnOf(series[0], keys, nameOf))
+}
+
+// withLayers returns the figure and its overlays.
+func (f Figure) withLayers() []Figure {
+	return append([]Figure{f}, sliceutil.Map(f.layers, func(l layer) Figure { return l.figure })...)
+}
+
+// notingOwnSettings adds a remark with the figure's values of the settings in which some panels or overlays differ.
+func (f Figure) notingOwnSettings(all []Figure) Figure {
+	var items []string
+	own := f.t.origin()
+	sweeps := sliceutil.Map(all, func(other Figure) origin { return other.t.origin() })
+	for _, name := range f.t.withoutColumn(givenDifferently(sweeps)) {
+		if name != "fault" && name != "rows" && own.settings().text(name) != "" { // the caption has those already
+			items = append(items, name+" "+f.t.valueOf(name, own))
+		}
+	}
+	if items != nil {
+		f.t = f.t.noting("with " + textutil.Join(items, "and"))
+	}
+	return f
+}

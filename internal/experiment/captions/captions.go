@@ -1,0 +1,188 @@
+// Package captions computes the captions of charts and saved tables from the notes of their cells. A caption says what
+// an author would: the subject, the trials and their faults, the meaning of the marks, and then the caveats. The values
+// belong to the description of a figure, and the settings to its origin.
+package captions
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"fence/fencekit/frame"
+	"fence/internal/evidence"
+	"fence/internal/experiment/rowinfo"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+)
+
+// Parts are the parts of a caption that a frame determines. Each may be empty.
+type Parts struct {
+	Heading  string   // the user's own first sentence
+	Search   string   // what was searched for
+	Trials   string   // such as "20 runs"; if it is empty, Remarks describe the rows in full
+	Faults   string   // a phrase that follows Trials
+	Clauses  []string // what else is needed to read the rows
+	Selected []string // the values to which the rows were limited, such as "lease 3s"
+	Remarks  string
+	Doubts   string // the assumptions and the caveats
+}
+
+// Of returns the parts for the parameters of a frame and the named columns. If the frame has no result among those, all
+// columns count.
+func Of(f frame.Frame, shown ...string) Parts {
+	isShown := func(c frame.Column) bool { return slices.Contains(shown, c.Name) }
+	isParameter := func(c frame.Column) bool { return c.Role().Kind == frame.RoleParameter }
+	columns := sliceutil.Where(evidence.Columns(f), func(c frame.Column) bool { return isParameter(c) || isShown(c) })
+	if !slices.ContainsFunc(columns, func(c frame.Column) bool { return !isParameter(c) }) {
+		columns = evidence.Columns(f)
+	}
+	given := f.WithoutNotes(func(frame.Note) bool { return true }).Caption()
+	isRare := slices.Contains(f.Columns(), "work_destroyed_basis")
+	f = frame.Must(frame.New(columns...))
+	text := func(keep func(frame.Note) bool) string {
+		return oldCounts.ReplaceAllString(f.WithoutNotes(func(n frame.Note) bool { return !keep(n) }).Caption(), "")
+	}
+	notes, apart := f.Notes(), []string{evidence.Heading}
+	p := Parts{
+		Heading: text(func(n frame.Note) bool { return n.Kind == evidence.Heading }),
+		Doubts:  text(func(n frame.Note) bool { return n.Effect == frame.NoteDoubts }),
+	}
+	if IsShort(notes) {
+		apart = append(apart, evidence.Search, evidence.Description)
+		p.Search = text(func(n frame.Note) bool { return n.Kind == evidence.Search })
+		p.Trials, p.Faults, p.Clauses = CountTrials(notes), faults(f), evidence.Texts(notes, evidence.Summary)
+		if isRare {
+			p.Trials += " of rare sampling"
+		}
+		if old := evidence.Texts(notes, evidence.OldSummary); old != nil {
+			p.Trials = oldCounts.ReplaceAllString(old[0], "")
+		}
+		p.Clauses = append(p.Clauses, evidence.PresetLeases(f))
+	} else if given != "" && p.Heading == "" && evidence.OfKind(notes, evidence.Trials) != nil {
+		p.Heading, given = given, "" // it replaces the description of a sweep
+		p.Trials, p.Faults = CountTrials(notes), faults(f)
+	}
+	for _, n := range sliceutil.Where(notes, isSelection) {
+		p.Selected = append(p.Selected, strings.TrimPrefix(evidence.WithScope(f, n), only))
+	}
+	isRemark := func(n frame.Note) bool {
+		return n.Effect != frame.NoteDoubts && !slices.Contains(apart, n.Kind) && !isSelection(n)
+	}
+	p.Remarks = textutil.Sentences(given, text(isRemark))
+	return p
+}
+
+// only begins the note of a [Selection]. Files store it, so it is frozen.
+const only = "Only "
+
+// Selection returns the note for rows that were selected by the values of a column, given as "lease 3s".
+func Selection(column, values string) frame.Note { return evidence.Restating(column, only+values) }
+
+func isSelection(n frame.Note) bool {
+	return evidence.Restated(n) != "" && strings.HasPrefix(n.Text, only)
+}
+
+// oldCounts matches the parts of a stored caption that count rows or runs, and so become wrong when the rows change.
+// Its wording is that of the releases up to 0.5.0, and is frozen.
+var oldCounts = regexp.MustCompile(
+	`; (?:not reached|undecided) in [\d,]+ of [\d,]+ rows?(?:, where precise is false)?` +
+		`|; left out of costs and speeds, since they hang: \d+ of \d+ runs` +
+		`|; [\d,]+ of [\d,]+ runs? (?:was|were) cut off by a limit, such as until, and (?:is|are) not measured` +
+		// Up to 0.6.0, the description of rare sampling included its caveat.
+		`|: the rates hold only if the assumed distributions are accurate far into their tails`)
+
+// IsShort reports whether a count of the trials may replace the description of some rows. An interrupted sweep keeps
+// that, since it says what ran. So do the rows of several experiments if nothing else says how those differ.
+func IsShort(notes []frame.Note) bool {
+	count := func(kinds ...string) int { return len(evidence.OfKind(notes, kinds...)) }
+	descriptions, sweeps := count(evidence.Description, evidence.Heading), count(evidence.Sweep)
+	switch {
+	case descriptions == 0, count(evidence.Trials) == 0, count(evidence.Interrupted) > 0:
+		return false
+	case count(evidence.OldSummary) > 0:
+		return sweeps == 1 && count(evidence.OldSummary) == 1
+	}
+	return descriptions == 1 || sweeps > 0
+}
+
+// Setup returns the sentences that follow the subject.
+func (p Parts) Setup() string {
+	basis := ""
+	if p.Search != "" {
+		basis = p.Search + ", in " + p.Trials + p.Faults
+	} else if p.Trials != "" {
+		basis = "Each setting has " + p.Trials + p.Faults
+	}
+	selected := ""
+	if p.Selected != nil {
+		selected = "the results are for " + textutil.Join(p.Selected, "and")
+	}
+	return textutil.Capitalize(textutil.Sentences(basis, slices.Concat([]string{selected}, p.Clauses,
+		[]string{p.Remarks})...))
+}
+
+// ForTable returns the caption of a saved table, up to its caveats.
+func (p Parts) ForTable(f frame.Frame, results []string) string {
+	if p.Heading == "" && p.Search == "" && p.Trials != "" {
+		p.Heading = subject(f, results)
+	}
+	if slices.ContainsFunc(results, func(name string) bool { return strings.HasPrefix(name, "violated") }) {
+		p.Remarks = textutil.Sentences(p.Remarks, evidence.Texts(f.Notes(), evidence.Definition)...)
+	}
+	return textutil.Paragraph(p.Heading, p.Setup())
+}
+
+// subject says which results a table shows, and by which parameters.
+func subject(f frame.Frame, results []string) string {
+	const mostWords = 20
+	var what, by []string
+	for _, c := range evidence.Columns(f) {
+		switch words := rowinfo.LabelOf(c).Words; {
+		case c.Role().Kind == frame.RoleParameter || c.Role().Kind == frame.RoleSeed:
+			if frame.Must(f.GroupBy(c.Name)).Len() > 1 {
+				by = append(by, words)
+			}
+		case slices.Contains(results, c.Name) && !c.Role().Limit:
+			measure, _, _ := strings.Cut(words, ", ") // without a qualifier such as "by formula"
+			what = append(what, measure)
+		}
+	}
+	text := textutil.Join(sliceutil.Distinct(what), "and")
+	if text == "" || len(strings.Fields(text)) > mostWords {
+		text = "simulation results"
+	}
+	if by != nil {
+		text += " by " + textutil.Join(by, "and")
+	}
+	return textutil.Capitalize(text)
+}
+
+// faults returns the phrase on the faults of the runs. It names the rows of a fault that not all of them have.
+func faults(f frame.Frame) string {
+	const mostNamed = 3
+	notes := evidence.OfKind(f.Notes(), evidence.Faults)
+	switch {
+	case notes == nil:
+		return ""
+	case len(notes) > mostNamed:
+		return " with various faults"
+	}
+	scoped := func(n frame.Note) string { return evidence.WithScope(f, n) }
+	return " with " + textutil.Join(sliceutil.Map(notes, scoped), "or")
+}
+
+// CountTrials says how many trials or runs some rows rest on.
+func CountTrials(notes []frame.Note) string {
+	notes = evidence.OfKind(notes, evidence.Trials)
+	if count := RangeOfTrials(notes); count != "1" {
+		return count + " " + notes[0].Text + "s"
+	}
+	return "1 " + notes[0].Text
+}
+
+// RangeOfTrials returns the number in some notes on trials, or the range of their numbers.
+func RangeOfTrials(notes []frame.Note) string {
+	sizes := sliceutil.Map(notes, func(n frame.Note) int64 { return int64(n.Value) })
+	ends := slices.Compact([]int64{slices.Min(sizes), slices.Max(sizes)})
+	return strings.Join(sliceutil.Map(ends, frame.Grouped), " to ")
+}
