@@ -33,7 +33,7 @@
 // A dictionary (categorical) column is read as its values. Any other type is an error that names the column and the
 // type. Several record batches are read as one frame, and may be compressed with LZ4 or ZSTD. Unused dictionary values,
 // the order of a dictionary and field metadata under other keys are dropped. Package parquetio covers time zones and
-// the pandas index.
+// the pandas index. A file that pyarrow converted from Fence's Parquet keeps its caption, roles and notes.
 //
 // A damaged or malicious file causes an error, not a crash, and [MaxBytes] limits the memory allocated for it.
 // Corruption that leaves the file well formed cannot be detected.

@@ -65,7 +65,8 @@ func decode(data []byte, limit int64) (f frame.Frame, more map[string]string, er
 		return frame.Frame{}, nil, columnar.Damage(err)
 	}
 	f, err = frameOf(schema, records, &budget{Budget: columnar.Budget{Limit: limit}})
-	return f, columnar.Metadata(schema.Metadata().Keys(), schema.Metadata().Values(), CaptionKey, notesKey), err
+	metadata := schema.Metadata()
+	return f, columnar.Metadata(metadata.Keys(), metadata.Values(), CaptionKey, notesKey, columnar.SchemaKey), err
 }
 
 // batches reads the record batches of a file or stream, with the library's allocations held to a budget.
@@ -130,11 +131,11 @@ func frameOf(schema *arrow.Schema, records []arrow.RecordBatch, b *budget) (fram
 	if err := restoreRoles(cols, schema.Fields()); err != nil {
 		return frame.Frame{}, err
 	}
-	f, err := frame.New(columnar.PandasIn(schema.Metadata().ToMap()).WithIndex(cols)...)
-	if err != nil {
-		return frame.Frame{}, err
+	metadata := schema.Metadata().ToMap()
+	if metadata[notesKey]+caption == "" {
+		return columnar.Restore(cols, metadata, columnar.SchemaKey)
 	}
-	return restoreNotes(f, caption, schema.Metadata())
+	return columnar.Restore(cols, metadata, notesKey)
 }
 
 // budget is what may still be allocated. As an allocator it panics when there is no more, since the library gives it no

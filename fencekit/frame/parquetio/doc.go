@@ -17,6 +17,7 @@
 // Every column is optional, and missing cells are null. Columns and rows keep their order. Pages are compressed with
 // Snappy, which every reader supports without add-ons. Parquet's schema cannot hold everything in a frame's, so the
 // file metadata has JSON under [SchemaKey] with the caption and each column's name, kind, unit, meaning and method.
+// Read also finds these in an Arrow file of Fence's results that pyarrow has converted.
 // [WriteWith] adds metadata under other keys. The same frame always gives the same bytes.
 //
 // # Reading
