@@ -214,9 +214,8 @@ func TestCSVRefuses(t *testing.T) {
 			"line 4, column 1: there is no header: the input has no line that is not blank"},
 		{"a name twice", "a,b,a\n", frame.CSV{},
 			`line 1, column 5, field "a": columns 1 and 3 are both named "a"`},
-		{"a first name that is empty", ",a\n0,1\n", frame.CSV{},
-			"line 1, column 1: column 1 has no name; " +
-				"pandas writes such an index column unless it is given index=False"},
+		{"a first name that is empty", ",a\n0,1\nmean,2\n", frame.CSV{},
+			"line 3, column 1: column 1 has no name, and holds more than row numbers; give it a name"},
 		{"another name that is empty", "a,\"\"\n", frame.CSV{}, "line 1, column 3: column 2 has no name"},
 		// Rows.
 		{"too few fields", "a,b,c\n1,2,3\n\n4,5\n", frame.CSV{},

@@ -115,11 +115,20 @@ func openFile(path string, read fileReader) (Frame, error) {
 		return Frame{}, fmt.Errorf("schema file %q: %w", beside, cause(err))
 	}
 	f, err := read(file, schema)
-	if err != nil && schema != nil {
-		return Frame{}, fmt.Errorf("%w (the schema may come from %q; delete that file to infer the kinds)",
-			cause(err), beside)
+	if err != nil && schema != nil && readsAlone(file, read) {
+		return Frame{}, fmt.Errorf("%w (the schema comes from %q; without that file the kinds are inferred, "+
+			"but the warnings are lost)", cause(err), beside)
 	}
 	return f, err
+}
+
+// readsAlone reports whether a file can be read from its start without its sidecar file.
+func readsAlone(file io.ReadSeeker, read fileReader) bool {
+	_, err := file.Seek(0, io.SeekStart)
+	if err == nil {
+		_, err = read(file, nil)
+	}
+	return err == nil
 }
 
 // ending returns the extension of a name in lower case.

@@ -126,8 +126,8 @@ func TestReadFileRefuses(t *testing.T) {
 		{"bad.json", "[", "line 1, column 2: unexpected end of input, expected a row, which is an object in braces"},
 		{"side.csv", "b\n1\n",
 			`line 1, column 1: the header lacks column "a" of the schema; ` +
-				`the schema lacks column "b" of the header (the schema may come from "DIR/side.csv.meta.json"; ` +
-				"delete that file to infer the kinds)"},
+				`the schema lacks column "b" of the header (the schema comes from "DIR/side.csv.meta.json"; ` +
+				"without that file the kinds are inferred, but the warnings are lost)"},
 		{"broken.csv", "a\n", `schema file "DIR/broken.csv.meta.json": unexpected end of JSON input`},
 		{"future.csv", "a\n",
 			`schema file "DIR/future.csv.meta.json": frame: schema: version 9: this program reads version 1`},

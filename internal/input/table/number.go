@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"fence/internal/input/textfile"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // Number returns a number of a column as strconv reads it: 1.234,5 becomes 1234.5. Any other text comes back as it is.
@@ -47,6 +49,20 @@ func (t *Reader) Number(column int, text string) (string, error) {
 		c.remark = fmt.Sprintf("%q is read as %s", textfile.Clip(text), textfile.Clip(number))
 	}
 	return number, nil
+}
+
+// numberRemarks returns one remark for all the columns with the same decimal mark, with an example from the first.
+func (t *Reader) numberRemarks() (all []string) {
+	remarked := sliceutil.Where(sliceutil.UpTo(len(t.columns)), func(i int) bool { return t.columns[i].remark != "" })
+	for _, mark := range sliceutil.Distinct(sliceutil.Map(remarked, func(i int) byte { return t.columns[i].mark })) {
+		alike := sliceutil.Where(remarked, func(i int) bool { return t.columns[i].mark == mark })
+		remark := fmt.Sprintf("column %q: %s", textfile.Clip(t.Names[alike[0]]), t.columns[alike[0]].remark)
+		if len(alike) > 1 {
+			remark += ", and likewise in " + textutil.Count(len(alike)-1, "more column")
+		}
+		all = append(all, remark)
+	}
+	return all
 }
 
 // IsDecimalMark reports whether Number takes mark for the decimal mark of a column.

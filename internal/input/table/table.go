@@ -190,12 +190,7 @@ func (t *Reader) Remarks() (all []string) {
 	if remark := t.quoteRemark(); remark != "" {
 		all = append(all, remark)
 	}
-	for i, c := range t.columns {
-		if c.remark != "" {
-			all = append(all, fmt.Sprintf("column %q: %s", textfile.Clip(t.Names[i]), c.remark))
-		}
-	}
-	return all
+	return append(all, t.numberRemarks()...)
 }
 
 // Ignore withdraws the remark on the numbers of a column that is not used after all.
