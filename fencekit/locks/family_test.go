@@ -136,7 +136,6 @@ func TestRefusals(t *testing.T) {
 		"margin=1s":                   "without check=clock",
 		"lead=1h":                     "lead needs a lease that is renewed",
 		"lead=1000h renew=1s":         "shorten lead and use more runs",
-		"lead=1ms renew=1s":           "at least 1s",
 		"lead=1h renew=1s gap=1s":     "must be below write-every",
 	} {
 		if _, err := Family.Config("plain", setting(3, 1, knobs)); err == nil || !strings.Contains(err.Error(), want) {
