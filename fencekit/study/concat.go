@@ -24,9 +24,12 @@ import (
 //
 //	study.Concat("design=fixed,adaptive", a, b)
 //
-// If it is empty, the settings that the sweeps were given differently become parameters. In both cases, a parameter
-// that only some tables vary gets its value in the others. Any other column that a table lacks has missing cells.
-// Each row keeps its origin and its warnings; [Table.Parameters] compares the settings.
+// Its column holds text. If all values are numbers or durations, [Table.Plot], [Table.Heatmap], [Table.XYs] and
+// [Table.Least] take them as such.
+//
+// If the argument is empty, the settings that the sweeps were given differently become parameters. In both cases, a
+// parameter that only some tables vary gets its value in the others. Any other column that a table lacks has missing
+// cells. Each row keeps its origin and its warnings; [Table.Parameters] compares the settings.
 //
 // To extend a sweep, run it again with later seeds, and pool the rows. [Groups.Mean] weights them by their trials:
 //

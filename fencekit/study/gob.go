@@ -8,6 +8,7 @@ import (
 	"io"
 	"strings"
 
+	"fence/fencekit/frame"
 	"fence/internal/evidence"
 )
 
@@ -18,6 +19,9 @@ func (t Table) GobEncode() ([]byte, error) {
 	extras := storedExtras{PlusMinus: t.plusMinus}
 	extras.Look.Selected, extras.Look.Postures = t.look.Selected, t.look.Postures
 	extras.Look.Across, extras.Look.Raw = t.look.Across, t.look.Raw
+	if t.unfiltered.Rows() > 0 {
+		extras.Unfiltered = &t.unfiltered
+	}
 	if t.source != nil {
 		extras.Source = t.source.stored()
 	}
@@ -39,6 +43,7 @@ func (t *Table) GobDecode(data []byte) error {
 	t.look = look{Selected: extras.Look.Selected, Postures: extras.Look.Postures, Across: extras.Look.Across,
 		Raw: extras.Look.Raw}
 	t.source, t.family = nil, nil
+	t.unfiltered = *cmp.Or(extras.Unfiltered, new(frame.Frame))
 	horizon := extras.Look.Horizon
 	if extras.Source != nil {
 		t.source = &source{decoded: extras.Source}
@@ -62,9 +67,10 @@ func (t *Table) GobDecode(data []byte) error {
 
 // storedExtras is the last value in the gob encoding of a table.
 type storedExtras struct {
-	PlusMinus bool
-	Source    *storedSource // nil unless the table is a sweep of the lease model
-	Look      struct {
+	PlusMinus  bool
+	Unfiltered *frame.Frame
+	Source     *storedSource // nil unless the table is a sweep of the lease model
+	Look       struct {
 		Selected []string
 		Postures map[string]string
 		Across   string

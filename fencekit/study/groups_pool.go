@@ -65,7 +65,10 @@ func (t Table) pooledBy(keys, names []string) (_ Table, ok bool) {
 	return pooled.withDistinctTrials(), true
 }
 
-func isPoolable(c frame.Column) bool { return isUncertain(c) || isTotal(c) }
+// isPoolable excludes a ratio to a baseline: the bias of a mean of ratios does not fall with the number of parts.
+func isPoolable(c frame.Column) bool {
+	return isUncertain(c) && (isDifference(c) || c.Role().BaselineColumn == "") || isTotal(c)
+}
 
 func isTotal(c frame.Column) bool { return isSum(c) || c.Name == "trials" || c.Name == "runs" }
 

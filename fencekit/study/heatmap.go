@@ -14,7 +14,7 @@ import (
 // Heatmap returns a heat map of the value column over the columns x and y. If other parameters vary, it draws a panel
 // for each combination of their values, all with the same colour scale; [Figure.Facet] chooses their arrangement.
 func (t Table) Heatmap(x, y, value string) Figure {
-	t = t.asking(x, y, value)
+	t = t.asking(x, y, value).withNumbers(x).withNumbers(y)
 	return Figure{
 		kind: "a heat map", can: hasAxes | hasColors | hasFacets | hasNumbers | hasContours, chart: heatmapChart,
 		t: t, x: t.axis(x), y: t.axis(y), colors: t.numeric(value),

@@ -28,7 +28,7 @@ import (
 // parameters, says so in the caption, and warns on saving. Rows that are already sorted by x are joined from left to
 // right instead. Plot never follows a column that only numbers the rows, such as run or id.
 func (t Table) Plot(x, y string) Figure {
-	t = t.asking(x, y)
+	t = t.asking(x, y).withNumbers(x)
 	var unixTimes frame.Column
 	if stamps, ok := rowinfo.UnixTimes(t.column(x)); ok {
 		unixTimes = t.column(x)

@@ -15,7 +15,8 @@ import (
 var units = map[string]string{"ns": "ns", "us": "µs", "ms": "ms", "s": "s", "pct": "%", "ppm": "ppm"}
 
 // unitless holds the last words of columns that describe the sample of another column, and so lack its unit.
-var unitless = []string{"count", "missing", "present", "distinct", "n", "runs", "trials", "basis", "effective", "seed"}
+var unitless = []string{"count", "missing", "present", "distinct", "n", "runs", "trials", "basis", "effective", "seed",
+	"ratio"}
 
 // CutUnit returns a name without its unit, and that unit. It finds one in wait_ms, error_ms_p99 and down_s_per_hour,
 // but not in commits_per_s or wait_ms_count.
@@ -72,6 +73,7 @@ var suffixes = [][2]string{
 	{"_low", "%s, lower limit"},
 	{"_high", "%s, upper limit"},
 	{"_diff", "difference in %s"},
+	{"_ratio", "%s, relative to the baseline"},
 	{"_formula", "%s, by formula"},
 	{"_per_trial", "%s per trial"},
 	{"_per_hour", "%s per hour"},

@@ -61,7 +61,7 @@ func OfLease(name string) (label, source string) {
 	}
 	for _, s := range suffixes {
 		if base, ok := strings.CutSuffix(name, s[0]); ok {
-			if s[0] == "_diff" { // the model takes the differences of means
+			if s[0] == "_diff" || s[0] == "_ratio" { // the model compares means
 				base += "_per_trial"
 			}
 			label, source = OfLease(base)

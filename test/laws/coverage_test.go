@@ -37,7 +37,7 @@ func mostMisses(n int) int {
 func checkCoverage(t *testing.T, q question, columns []string, answer func(seed int) frame.Frame) {
 	t.Helper()
 	n, size := repetitions(), max(q.number("runs"), q.number("trials"))
-	truth := sweep(q.reseeded().repeated(float64(n))).Frame()
+	truth := sweep(q.reseeded().repeated(float64(n))).Select(columns...).Frame()
 	type cell struct {
 		column string
 		row    int
@@ -84,10 +84,32 @@ func TestCoverageOfTimeSteps(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			q := parse(common + words)
 			q = q.with("fault", strings.ReplaceAll(q["fault"], "_", " "))
-			checkCoverage(t, q, []string{"applied_per_s", "stale_per_s", "leader_pct"}, func(seed int) frame.Frame {
-				return sweep(q.with("seed", strconv.Itoa(seed))).Frame()
-			})
+			checkCoverageOfSweeps(t, q, "applied_per_s", "applied_total", "stale_per_s", "leader_pct")
 		})
+	}
+}
+
+func checkCoverageOfSweeps(t *testing.T, q question, columns ...string) {
+	t.Helper()
+	checkCoverage(t, q, columns, func(seed int) frame.Frame {
+		return sweep(q.with("seed", strconv.Itoa(seed))).Select(columns...).Frame()
+	})
+}
+
+// Each baseline has enough events for finite limits. In locks, a margin or a crash also changes the writes sent.
+func TestCoverageOfRatiosAndRatesPerMillion(t *testing.T) {
+	t.Setenv(sweepcache.Env, "off")
+	const renewed = "algorithm=plain n=2 lease=2s renew=500ms lead=15s write-every=250ms check=clock gap=100ms " +
+		"pause-every=exp(4s) pause=exp(2s) runs=20 "
+	for words, columns := range map[string]string{
+		"postures=unprotected,check,fencing trials=100":                    "unlocked_applied_ratio work_destroyed_ratio",
+		"postures=check margin=0s,100ms,1s,2s versus=margin:0s trials=200": "unlocked_applied_ratio",
+		"postures=check margin=0s,1s versus=margin:1s trials=300":          "unlocked_applied_ratio",
+		renewed + "margin=0s,1600ms versus=margin:0s": "unlocked_applied_per_million aborted_per_million " +
+			"sent_ratio leaderless_pct_ratio lost_per_hour_ratio",
+		renewed + "check=none crash-every=exp(5s) downtime=10s": "unlocked_applied_per_million work_destroyed_per_million",
+	} {
+		t.Run(columns, func(t *testing.T) { checkCoverageOfSweeps(t, parse(words), strings.Fields(columns)...) })
 	}
 }
 
@@ -102,6 +124,10 @@ func TestCoverageOfPooledBatches(t *testing.T) {
 		"few events": {"margin=0s,1s,2s,2400ms postures=check trials=128", "margin",
 			[]string{"work_destroyed_per_trial", "unlocked_applied_per_trial", "abort_pct"},
 			[]float64{0.125, 0.125, 0.125, 0.125, 0.125, 0.125, 0.125, 0.125}},
+		"ratios": {"margin=0s,1s,2s postures=check versus=margin:0s trials=256", "margin",
+			[]string{"unlocked_applied_ratio"}, []float64{0.0625, 0.0625, 0.125, 0.25, 0.5}},
+		"per million": {"algorithm=plain n=2 lease=2s renew=500ms lead=15s write-every=250ms pause-every=exp(4s) " +
+			"pause=exp(2s) runs=32", "algorithm", []string{"unlocked_applied_per_million"}, []float64{0.25, 0.25, 0.5}},
 		"single takeovers": {"algorithm=plain n=2 lease=2s renew=500ms lead=30s write-every=0s crash-every=exp(30s) " +
 			"downtime=1s runs=32", "algorithm", []string{"takeover_s"}, []float64{0.03125, 0.03125, 0.0625, 0.875}},
 	} {

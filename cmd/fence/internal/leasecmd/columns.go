@@ -68,6 +68,7 @@ Further columns add a suffix to one of these names, as in work_destroyed_per_tri
 | _per_trial | the mean over the trials | Student's t |
 | _per_hour, _per_million | the rate in an hour of a long run, or in a million writes sent | the same, scaled |
 | _diff | the mean difference from the group's first row, on the same seeds; missing in that row | paired t |
+| _ratio | the mean as a multiple of that row's; computed only for "fence grid --heat" and in a study | Fieller |
 
 abort_pct and applied_pct are ratios of sums, with intervals by the delta method.
 

@@ -1,6 +1,7 @@
 package leasecmd
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -85,7 +86,8 @@ func Grid(a *cli.App) *cobra.Command {
 			}
 			f, err = fencekit.GridWith(ctx, e, q.options(), axes...)
 			h.followAnswer(m.flags, f)
-			return sweepspec.WithRates(f, h.Column), err
+			f, ratioErr := sweepspec.WithNormalised(sweepspec.WithRates(f, h.Column), frame.Frame{}, h.Column)
+			return f, cmp.Or(err, ratioErr)
 		})
 }
 

@@ -60,7 +60,7 @@ func figuresOf(rare bool) (all []string) {
 			all = append(all, name)
 		}
 		if counter, limit, ok := strings.Cut(name, "_per_trial"); ok {
-			for _, unit := range []string{"_per_write", "_per_million", "_per_hour", "_per_year"} {
+			for _, unit := range []string{"_per_write", "_per_million", "_per_hour", "_per_year", "_ratio"} {
 				all = append(all, counter+unit+limit)
 			}
 			if rare && limit == "" {

@@ -201,14 +201,18 @@ func costSettings(sizes string, set []string) ([]protocol.Setting, error) {
 }
 
 // measureCosts runs the algorithms, and passes the caveats of the rows to the output. It prints what the rows assume,
-// and only data files repeat that.
-func measureCosts(o *cli.Output, f *protocol.Family, options protocol.CostOptions) (frame.Frame, error) {
+// and only data files repeat that. It computes the column measure if that exists only on request.
+func measureCosts(o *cli.Output, f *protocol.Family, options protocol.CostOptions,
+	measure string) (frame.Frame, error) {
 	a := o.App
 	a.Warn(knobcheck.InSweep(a.Ctx, f, options)...)
 	options.Progress = a.Progress("runs")
 	rows, err := f.Costs(a.Ctx, options)
 	a.EndProgress()
 	if err := cmp.Or(a.Ctx.Err(), err); err != nil {
+		return rows, err
+	}
+	if rows, err = sweepspec.WithNormalised(rows, frame.Frame{}, measure); err != nil {
 		return rows, err
 	}
 	for _, text := range evidence.Texts(rows.Notes(), evidence.Assumption) {
@@ -230,7 +234,7 @@ func presetLeases(rows frame.Frame) string {
 }
 
 func drawCosts(o *cli.Output, p costPicture) error {
-	rows, err := measureCosts(o, p.family, p.options)
+	rows, err := measureCosts(o, p.family, p.options, p.measure)
 	if err != nil {
 		return err
 	}
@@ -239,7 +243,7 @@ func drawCosts(o *cli.Output, p costPicture) error {
 }
 
 func writeCosts(a *cli.App, o *cli.Output, f *protocol.Family, options protocol.CostOptions) error {
-	rows, err := measureCosts(o, f, options)
+	rows, err := measureCosts(o, f, options, "")
 	if err != nil {
 		return err
 	}

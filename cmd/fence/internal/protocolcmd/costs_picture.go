@@ -80,6 +80,10 @@ func (p costPicture) figure(rows frame.Frame) (*plots.Figure, error) {
 	if chart.Measure == "" && has(q.Measure) {
 		chart.Measure = q.Measure
 	}
+	if strings.HasSuffix(p.measure, "_ratio") || strings.HasSuffix(p.measure, "_per_million") {
+		noFormula := slices.Repeat([]float64{math.NaN()}, rows.Rows()) // the chart recognises a measure by that column
+		rows = frame.Must(rows.With(frame.Floats(p.measure+"_formula", noFormula)))
+	}
 	varied := variedKnobs(p.options.Settings)
 	overKnob := p.oneSize() && slices.Equal(varied, []string{q.Knob})
 	if !p.oneSize() {

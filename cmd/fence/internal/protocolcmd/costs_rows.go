@@ -16,7 +16,7 @@ import (
 
 // writeDetails writes or draws a table with a row for each run, takeover or step of time.
 func writeDetails(o *cli.Output, f *protocol.Family, options protocol.CostOptions, measure string) error {
-	rows, err := measureCosts(o, f, options)
+	rows, err := measureCosts(o, f, options, measure)
 	if err != nil {
 		return err
 	}

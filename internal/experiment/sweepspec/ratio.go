@@ -1,0 +1,125 @@
+package sweepspec
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"fence/fencekit/frame"
+	"fence/internal/colname"
+	"fence/internal/evidence"
+	"fence/internal/experiment/rowinfo"
+)
+
+// RatioSources returns the mean and the paired difference from which a column NAME_ratio is computed. It returns nil
+// for any other name, and if the table lacks the difference.
+func RatioSources(f frame.Frame, name string) []string {
+	measure, ok := strings.CutSuffix(name, "_ratio")
+	switch {
+	case !ok || !hasColumn(f, measure+"_diff"):
+		return nil
+	case hasColumn(f, measure+"_per_trial"):
+		return []string{measure + "_per_trial", measure + "_diff"}
+	}
+	return []string{measure, measure + "_diff"}
+}
+
+// withRatio adds a mean as a multiple of the baseline's.
+func withRatio(f, unfiltered frame.Frame, name string) (frame.Frame, error) {
+	sources := RatioSources(f, name)
+	ratios, differences := estimatesOf(f, sources[0]), estimatesOf(f, sources[1])
+	difference := frame.Must(f.Column(sources[1]))
+	role := difference.Role()
+	if ratios == nil || differences == nil || !hasColumn(f, role.BaselineColumn) {
+		return f, errors.New("it needs the mean and its difference to one baseline, both with limits")
+	}
+	parameters := parametersOf(f, role.BaselineColumn)
+	if role.BaselineColumn == "algorithm" && distinctRows(f, "algorithm", "n") == distinctRows(f, "algorithm") {
+		parameters = parametersOf(f, "algorithm", "n") // each algorithm may have its own default
+	}
+	baselines := baselinesIn(sources, parameters, unfiltered, f)
+	keys, baseline := rowKeys(f, sources[1], parameters), rowinfo.BaselineOf(f, sources[1])
+	notes := make([][]frame.Note, f.Rows())
+	for row, a := range ratios {
+		b, found := baselines[keys[row]]
+		notes[row] = []frame.Note{{Kind: evidence.Remark, Text: "Ratios are relative to " + baseline.Name, InCaption: true}}
+		switch {
+		case baseline.Rows[row] && !math.IsNaN(a.value):
+			ratios[row] = estimate{1, 1, 1}
+		case !found:
+			return f, fmt.Errorf("a row lacks its baseline, %s; select the ratio before removing rows", baseline.Name)
+		case b.low <= 0:
+			ratios[row] = a.over(b)
+			notes[row] = append(notes[row], evidence.CaveatNotes(evidence.Caveat{
+				Fact: "the baseline may be 0, so the ratio has no finite limit", Remedy: "compare the _diff columns"})...)
+		case evidence.OfKind(difference.Notes(row), evidence.Tails) != nil: // the limits also cover unsampled causes
+			ratios[row] = a.over(b)
+		default:
+			ratios[row] = pairedRatio(a, b, differences[row])
+		}
+	}
+	label := colname.Suffixed(rowinfo.LabelOf(frame.Must(f.Column(sources[0]))).Words, "_ratio")
+	like := frame.Column{Name: name, Meta: frame.Meta{Meaning: sources[0] + " as a multiple of the baseline's",
+		Method: "ratio of means on the same seeds, 95 %: Fieller's limits from the intervals of both and their difference"}}
+	role.Kind = frame.RoleEstimate
+	f = withEstimates(f, like.WithRole(role).WithLabel(label), ratios, sources...)
+	return f.WithNotes(func(row int) []frame.Note { return notes[row] }, name), nil
+}
+
+// distinctRows counts the combinations of some columns, or returns 0 if the table lacks one.
+func distinctRows(f frame.Frame, columns ...string) int {
+	if groups, err := f.GroupBy(columns...); err == nil {
+		return groups.Len()
+	}
+	return 0
+}
+
+// baselinesIn returns the means of the baselines in some tables, by [rowKeys].
+func baselinesIn(sources, parameters []string, tables ...frame.Frame) map[string]estimate {
+	baselines := map[string]estimate{}
+	for _, f := range tables {
+		means := estimatesOf(f, sources[0])
+		if _, err := f.Select(slices.Concat(parameters, sources)...); err != nil || means == nil {
+			continue
+		}
+		isBaseline := rowinfo.BaselineOf(f, sources[1]).Rows
+		for row, key := range rowKeys(f, sources[1], parameters) {
+			if isBaseline[row] {
+				baselines[key] = means[row]
+			}
+		}
+	}
+	return baselines
+}
+
+// pairedRatio returns a/b, given their difference d on the same seeds. As in Fieller's theorem, r is a limit if the
+// interval of a - r*b ends at 0. Its variance is (1-r)*Var(a) + r*(r-1)*Var(b) + r*Var(d), so the ratio excludes 1 when
+// the difference excludes 0. The correlation is unknown if a mean has very few events, or other trials than d.
+func pairedRatio(a, b, d estimate) estimate {
+	ratio := a.over(b)
+	isPaired := math.Abs(a.value-b.value-d.value) <= 1e-9*(a.value+b.value)
+	hasEvents := a.low > a.value/3 && b.low > b.value/3 // about six
+	if !isPaired || !hasEvents {
+		return ratio
+	}
+	// roots solves for r, given the half-widths on one side. The intervals of few events are skewed, so the variance
+	// that is subtracted comes from the narrower side.
+	roots := func(wa, wb, wd float64, belowOne bool) (lower, upper float64) {
+		if belowOne {
+			wb = min(b.value-b.low, b.high-b.value)
+		} else {
+			wa = min(a.value-a.low, a.high-a.value)
+		}
+		va, vb, most := float64(wa*wa), float64(wb*wb), float64(wa*wb)
+		covariance := max(-most, min(most, (va+vb-float64(wd*wd))/2))
+		p, q := float64(b.value*b.value)-vb, float64(a.value*b.value)-covariance
+		s := float64(a.value*a.value) - va
+		root := q + math.Sqrt(max(0, float64(q*q)-float64(p*s)))
+		return s / root, root / p
+	}
+	ratio.low, _ = roots(a.value-a.low, b.high-b.value, d.value-d.low, d.low < 0)
+	_, ratio.high = roots(a.high-a.value, b.value-b.low, d.high-d.value, d.high < 0)
+	return ratio
+}
