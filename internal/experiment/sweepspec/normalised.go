@@ -22,12 +22,12 @@ import (
 func WithNormalised(f, unfiltered frame.Frame, names ...string) (_ frame.Frame, err error) {
 	for _, name := range names {
 		name = strings.TrimSuffix(strings.TrimSuffix(underscored(name), "_low"), "_high")
-		switch {
+		switch sources := QuotientSources(f, name); {
 		case slices.ContainsFunc(f.Columns(), func(column string) bool { return sameName(column, name) }):
-		case RatioSources(f, name) != nil:
-			f, err = withRatio(f, unfiltered, name)
-		case strings.HasSuffix(name, perMillion) && hasColumn(f, "algorithm"):
-			f, err = withPerMillion(f, name)
+		case sources != nil && strings.HasSuffix(name, perMillion):
+			f, err = withPerMillion(f, name, sources[0])
+		case sources != nil:
+			f, err = withRatio(f, unfiltered, name, sources)
 		case name == "applied_total":
 			f, err = withAppliedTotal(f, name)
 		}
@@ -36,6 +36,22 @@ func WithNormalised(f, unfiltered frame.Frame, names ...string) (_ frame.Frame, 
 		}
 	}
 	return f, nil
+}
+
+// QuotientSources returns the two columns from which a ratio or a family's rate per million is computed, or nil for any
+// other name. Those of a ratio are the mean and its difference.
+func QuotientSources(f frame.Frame, name string) []string {
+	if counter, ok := strings.CutSuffix(name, perMillion); ok && (hasColumn(f, "algorithm") || hasColumn(f, "sent_low")) {
+		return []string{counter, "sent"}
+	}
+	measure, ok := strings.CutSuffix(name, "_ratio")
+	switch {
+	case !ok || !hasColumn(f, measure+"_diff"):
+		return nil
+	case hasColumn(f, measure+"_per_trial"):
+		return []string{measure + "_per_trial", measure + "_diff"}
+	}
+	return []string{measure, measure + "_diff"}
 }
 
 // An estimate is a value with its limits. Any of them may be NaN.
@@ -88,8 +104,7 @@ func withEstimates(f frame.Frame, like frame.Column, all []estimate, sources ...
 }
 
 // withPerMillion adds a counter of a family per million writes sent.
-func withPerMillion(f frame.Frame, name string) (frame.Frame, error) {
-	counter := strings.TrimSuffix(name, perMillion)
+func withPerMillion(f frame.Frame, name, counter string) (frame.Frame, error) {
 	rates, sent := estimatesOf(f, counter), estimatesOf(f, "sent")
 	if _, err := fencekit.ParseCounter(counter); err != nil || rates == nil || sent == nil {
 		return f, errors.New("it needs the means of sent and of a counter of locks, such as work_destroyed")

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"fence/fencekit/frame"
 	"fence/internal/colname"
@@ -13,22 +12,8 @@ import (
 	"fence/internal/experiment/rowinfo"
 )
 
-// RatioSources returns the mean and the paired difference from which a column NAME_ratio is computed. It returns nil
-// for any other name, and if the table lacks the difference.
-func RatioSources(f frame.Frame, name string) []string {
-	measure, ok := strings.CutSuffix(name, "_ratio")
-	switch {
-	case !ok || !hasColumn(f, measure+"_diff"):
-		return nil
-	case hasColumn(f, measure+"_per_trial"):
-		return []string{measure + "_per_trial", measure + "_diff"}
-	}
-	return []string{measure, measure + "_diff"}
-}
-
 // withRatio adds a mean as a multiple of the baseline's.
-func withRatio(f, unfiltered frame.Frame, name string) (frame.Frame, error) {
-	sources := RatioSources(f, name)
+func withRatio(f, unfiltered frame.Frame, name string, sources []string) (frame.Frame, error) {
 	ratios, differences := estimatesOf(f, sources[0]), estimatesOf(f, sources[1])
 	difference := frame.Must(f.Column(sources[1]))
 	role := difference.Role()

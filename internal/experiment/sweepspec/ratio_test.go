@@ -9,7 +9,8 @@ import (
 	"fence/internal/testenv"
 )
 
-// Each trial has events in both treatments, only in a, and only in b, with known means.
+// Each trial has events in both treatments, only in a, and only in b, with known means. The intervals of a few
+// clustered events cover less than 93 %, and there the ratio must be no worse than its sources.
 func TestPairedRatioCovers(t *testing.T) {
 	const trials = 200
 	repetitions := 400
@@ -26,31 +27,41 @@ func TestPairedRatioCovers(t *testing.T) {
 				}
 				return 0
 			}
-			truth, misses := (events[0]+events[1])/(events[0]+events[2]), 0
+			size := float64(1+cluster) / 2 / trials
+			meanA, meanB := (events[0]+events[1])*size, (events[0]+events[2])*size
+			truths := [4]float64{meanA / meanB, meanA, meanB, meanA - meanB}
+			var misses [4]float64
 			for range repetitions {
-				var a, b, aa, bb, dd float64
-				for range trials {
-					both := draw(0)
-					x, y := both+draw(1), both+draw(2)
-					a, b, aa, bb, dd = a+x, b+y, aa+x*x, bb+y*y, dd+(x-y)*(x-y)
+				a, b, d := sample(trials, draw)
+				r := pairedRatio(a, b, d)
+				if r.low > r.value || r.high < r.value || b.value > 0 && math.IsNaN(r.low+r.high) {
+					t.Fatalf("%v over %v is %v", a, b, r)
 				}
-				d := estimateOf(interval.RateDifference(a, b, dd, trials, 0.95))
-				r := pairedRatio(estimateOf(interval.Rate(a, aa, trials, 0.95)),
-					estimateOf(interval.Rate(b, bb, trials, 0.95)), d)
-				if truth < r.low || truth > r.high {
-					misses++
-				}
-				if r.low > r.value || r.high < r.value || b > 0 && math.IsNaN(r.low+r.high) {
-					t.Fatalf("%v of %v events: the ratio is %v", a, b, r)
+				for i, e := range []estimate{r, a, b, d} {
+					if truths[i] < e.low || truths[i] > e.high {
+						misses[i] += 1 / float64(repetitions)
+					}
 				}
 			}
-			share := float64(misses) / float64(repetitions)
-			t.Logf("%v in clusters of up to %d: %.1f %% miss", events, cluster, 100*share)
-			if share > 0.07+3*math.Sqrt(0.07*0.93/float64(repetitions)) {
-				t.Errorf("%v in clusters of up to %d: %.1f %% of the intervals miss", events, cluster, 100*share)
+			allowed := max(0.07, misses[1], misses[2], misses[3]) + 3*math.Sqrt(0.07*0.93/float64(repetitions))
+			if misses[0] > allowed {
+				t.Errorf("%v in clusters of up to %d: the ratio and its sources miss %.3f", events, cluster, misses)
 			}
 		}
 	}
+}
+
+// sample returns the means of two treatments and their difference.
+func sample(trials int, draw func(kind int) float64) (a, b, d estimate) {
+	var sumA, sumB, aa, bb, dd float64
+	for range trials {
+		both := draw(0)
+		x, y := both+draw(1), both+draw(2)
+		sumA, sumB = sumA+x, sumB+y
+		aa, bb, dd = aa+x*x, bb+y*y, dd+(x-y)*(x-y)
+	}
+	return estimateOf(interval.Rate(sumA, aa, trials, 0.95)), estimateOf(interval.Rate(sumB, bb, trials, 0.95)),
+		estimateOf(interval.RateDifference(sumA, sumB, dd, trials, 0.95))
 }
 
 func estimateOf(v interval.Interval) estimate { return estimate{v.Estimate, v.Low, v.High} }
