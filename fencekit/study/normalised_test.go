@@ -42,7 +42,7 @@ func savedAndRead(t *testing.T, table Table) Table {
 }
 
 func lockSweep(words string) Table {
-	const common = "algorithm=plain n=2 lease=2s renew=500ms write-every=250ms pause-every=exp(4s) pause=exp(2s) "
+	const common = "algorithm=plain n=2 renew=500ms write-every=250ms pause-every=exp(4s) pause=exp(2s) "
 	return SweepFamily(&locks.Family, strings.Fields(common+words)...)
 }
 
@@ -107,7 +107,7 @@ func TestRatioInAFamily(t *testing.T) {
 		got, _, _ := requested(ratios.Where("n", n), name+"_ratio")
 		checkClose(t, name, got, []float64{1, means[1] / means[0]})
 	}
-	if label := rowinfo.LabelOf(lockSweep("lead=10s runs=3 n=2,3").Select("leaderless_pct_ratio").
+	if label := rowinfo.LabelOf(lockSweep("lead=10s runs=3 lease=2s,3s").Select("leaderless_pct_ratio").
 		column("leaderless_pct_ratio")); label.Unit != "" {
 		t.Errorf("a ratio has the unit %q", label.Unit)
 	}
@@ -116,11 +116,11 @@ func TestRatioInAFamily(t *testing.T) {
 
 func TestPerMillionInLocks(t *testing.T) {
 	const name = "unlocked_applied_per_million"
-	runs := lockSweep("lead=15s runs=12 rows=runs")
+	runs := lockSweep("lease=2s lead=15s runs=12 rows=runs")
 	sum := func(column string) float64 {
 		return frame.Must(frame.Col[float64](runs.GroupBy("algorithm").Summarise(frame.Sum(column).As("sum")).f, "sum"))[0]
 	}
-	table := savedAndRead(t, lockSweep("lead=15s runs=12"))
+	table := savedAndRead(t, lockSweep("lease=2s lead=15s runs=12"))
 	got, _, _ := requested(table, name)
 	checkClose(t, name, got, []float64{1e6 * sum("unlocked_applied") / sum("sent")})
 	if got[0] == 0 {
@@ -130,7 +130,7 @@ func TestPerMillionInLocks(t *testing.T) {
 	if got := evidence.Caveats(frame.Must(table.Select(name).f.Select(name))); want == nil || len(got) != len(want) {
 		t.Errorf("the caveats are %v, want %v", got, want)
 	}
-	parts := Concat("", lockSweep("lead=15s runs=4"), lockSweep("lead=15s runs=8 seed=5"))
+	parts := Concat("", lockSweep("lease=2s lead=15s runs=4"), lockSweep("lease=2s lead=15s runs=8 seed=5"))
 	pooled, _, _ := requested(parts.GroupBy("algorithm").Mean(name), name)
 	checkClose(t, "pooled", pooled, got)
 	checkRefused(t, table.Select("unlocked_applied"), name, "needs the means of sent")
@@ -152,7 +152,7 @@ func TestAppliedTotal(t *testing.T) {
 	checkClose(t, "pooled", pooled, totals)
 	checkRefused(t, table.Where("time", "0s", "1s"), name, "each time step")
 	checkRefused(t, Concat("", table, table), name, "each time step")
-	checkRefused(t, lockSweep("lead=4s runs=2"), name, "rows=1s")
+	checkRefused(t, lockSweep("lease=2s lead=4s runs=2"), name, "rows=1s")
 }
 
 func TestALeadOfMilliseconds(t *testing.T) {

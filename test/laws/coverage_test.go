@@ -143,7 +143,7 @@ func TestCoverageOfPooledBatches(t *testing.T) {
 				return study.Concat("", parts...).GroupBy(c.by).Mean(c.columns...).Frame()
 			}
 			checkCoverage(t, q, c.columns, pooled)
-			checkWidths(t, c.columns, pooled(1), sweep(q).Frame())
+			checkWidths(t, c.columns, pooled(1), sweep(q).Select(c.columns...).Frame())
 		})
 	}
 }
