@@ -84,7 +84,8 @@ func TestRatioIsTheSameAfterEveryOperation(t *testing.T) {
 
 func TestRatioToABaselineThatMayBeZero(t *testing.T) {
 	const name = "work_destroyed_ratio"
-	table := sweepWith("margin=0s,1s postures=check,fencing versus=posture:fencing trials=200").Where("posture", "check")
+	table := sweepWith("margin=0s,1s postures=check,fencing versus=posture:fencing trials=200")
+	table = table.Where("posture", "check")
 	values, lows, highs := requested(table, name)
 	if slices.ContainsFunc(slices.Concat(values, lows, highs), func(x float64) bool { return !math.IsNaN(x) }) {
 		t.Errorf("got %v, %v and %v, want no numbers", values, lows, highs)
@@ -118,7 +119,7 @@ func TestPerMillionInLocks(t *testing.T) {
 	const name = "unlocked_applied_per_million"
 	runs := lockSweep("lease=2s lead=15s runs=12 rows=runs")
 	sum := func(column string) float64 {
-		return frame.Must(frame.Col[float64](runs.GroupBy("algorithm").Summarise(frame.Sum(column).As("sum")).f, "sum"))[0]
+		return rowinfo.Numbers(runs.GroupBy("algorithm").Summarise(frame.Sum(column).As("sum")).column("sum"))[0]
 	}
 	table := savedAndRead(t, lockSweep("lease=2s lead=15s runs=12"))
 	got, _, _ := requested(table, name)

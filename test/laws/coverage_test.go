@@ -101,15 +101,16 @@ func TestCoverageOfRatiosAndRatesPerMillion(t *testing.T) {
 	t.Setenv(sweepcache.Env, "off")
 	const renewed = "algorithm=plain n=2 lease=2s renew=500ms lead=15s write-every=250ms check=clock gap=100ms " +
 		"pause-every=exp(4s) pause=exp(2s) runs=20 "
-	for words, columns := range map[string]string{
-		"postures=unprotected,check,fencing trials=100":                    "unlocked_applied_ratio work_destroyed_ratio",
-		"postures=check margin=0s,100ms,1s,2s versus=margin:0s trials=200": "unlocked_applied_ratio",
-		"postures=check margin=0s,1s versus=margin:1s trials=300":          "unlocked_applied_ratio",
-		renewed + "margin=0s,1600ms versus=margin:0s": "unlocked_applied_per_million aborted_per_million " +
-			"sent_ratio leaderless_pct_ratio lost_per_hour_ratio",
-		renewed + "check=none crash-every=exp(5s) downtime=10s": "unlocked_applied_per_million work_destroyed_per_million",
+	for name, c := range map[string]struct{ words, columns string }{
+		"postures": {"postures=unprotected,check,fencing trials=100", "unlocked_applied_ratio work_destroyed_ratio"},
+		"margins":  {"postures=check margin=0s,100ms,1s,2s versus=margin:0s trials=200", "unlocked_applied_ratio"},
+		"above 1":  {"postures=check margin=0s,1s versus=margin:1s trials=300", "unlocked_applied_ratio"},
+		"renewal": {renewed + "margin=0s,1600ms versus=margin:0s",
+			"unlocked_applied_per_million aborted_per_million sent_ratio leaderless_pct_ratio lost_per_hour_ratio"},
+		"crashes": {renewed + "check=none crash-every=exp(5s) downtime=10s",
+			"unlocked_applied_per_million work_destroyed_per_million"},
 	} {
-		t.Run(columns, func(t *testing.T) { checkCoverageOfSweeps(t, parse(words), strings.Fields(columns)...) })
+		t.Run(name, func(t *testing.T) { checkCoverageOfSweeps(t, parse(c.words), strings.Fields(c.columns)...) })
 	}
 }
 

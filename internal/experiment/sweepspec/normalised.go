@@ -38,10 +38,11 @@ func WithNormalised(f, unfiltered frame.Frame, names ...string) (_ frame.Frame, 
 	return f, nil
 }
 
-// QuotientSources returns the two columns from which a ratio or a family's rate per million is computed, or nil for any
-// other name. Those of a ratio are the mean and its difference.
+// QuotientSources returns the two columns from which a ratio or a family's rate per million is computed, or nil for
+// any other name. Those of a ratio are the mean and its difference.
 func QuotientSources(f frame.Frame, name string) []string {
-	if counter, ok := strings.CutSuffix(name, perMillion); ok && (hasColumn(f, "algorithm") || hasColumn(f, "sent_low")) {
+	isOfFamily := hasColumn(f, "algorithm") || hasColumn(f, "sent_low")
+	if counter, ok := strings.CutSuffix(name, perMillion); ok && isOfFamily {
 		return []string{counter, "sent"}
 	}
 	measure, ok := strings.CutSuffix(name, "_ratio")
@@ -84,8 +85,9 @@ func withEstimates(f frame.Frame, like frame.Column, all []estimate, sources ...
 	role.Level = fencekit.Level
 	for i, end := range []string{"", "_low", "_high"} {
 		role.Limit = i > 0
-		c := frame.ColumnOf(like.Name+end, all, func(e estimate) float64 { return []float64{e.value, e.low, e.high}[i] })
-		f = frame.Must(f.With(c.WithMeta(like.Meta).WithRole(role).WithLabel(colname.Suffixed(like.Label(), end))))
+		part := func(e estimate) float64 { return []float64{e.value, e.low, e.high}[i] }
+		c := frame.ColumnOf(like.Name+end, all, part).WithLabel(colname.Suffixed(like.Label(), end))
+		f = frame.Must(f.With(c.WithMeta(like.Meta).WithRole(role)))
 	}
 	columns := sliceutil.Map(sources, func(name string) frame.Column { return frame.Must(f.Column(name)) })
 	return f.WithNotes(func(row int) (notes []frame.Note) {

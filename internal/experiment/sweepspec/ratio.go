@@ -26,10 +26,12 @@ func withRatio(f, unfiltered frame.Frame, name string, sources []string) (frame.
 	}
 	baselines := baselinesIn(sources, parameters, unfiltered, f)
 	keys, baseline := rowKeys(f, sources[1], parameters), rowinfo.BaselineOf(f, sources[1])
-	notes := make([][]frame.Note, f.Rows())
+	remark := frame.Note{Kind: evidence.Remark, Text: "Ratios are relative to " + baseline.Name, InCaption: true}
+	unbounded := evidence.Caveat{Fact: "the baseline may be 0, so the ratio has no finite limit",
+		Remedy: "compare the _diff columns"}
+	notes := slices.Repeat([][]frame.Note{{remark}}, f.Rows())
 	for row, a := range ratios {
 		b, found := baselines[keys[row]]
-		notes[row] = []frame.Note{{Kind: evidence.Remark, Text: "Ratios are relative to " + baseline.Name, InCaption: true}}
 		switch {
 		case baseline.Rows[row] && !math.IsNaN(a.value):
 			ratios[row] = estimate{1, 1, 1}
@@ -37,8 +39,7 @@ func withRatio(f, unfiltered frame.Frame, name string, sources []string) (frame.
 			return f, fmt.Errorf("a row lacks its baseline, %s; select the ratio before removing rows", baseline.Name)
 		case b.low <= 0:
 			ratios[row] = a.over(b)
-			notes[row] = append(notes[row], evidence.CaveatNotes(evidence.Caveat{
-				Fact: "the baseline may be 0, so the ratio has no finite limit", Remedy: "compare the _diff columns"})...)
+			notes[row] = append(evidence.CaveatNotes(unbounded), remark)
 		case evidence.OfKind(difference.Notes(row), evidence.Tails) != nil: // the limits also cover unsampled causes
 			ratios[row] = a.over(b)
 		default:
@@ -47,7 +48,7 @@ func withRatio(f, unfiltered frame.Frame, name string, sources []string) (frame.
 	}
 	label := colname.Suffixed(rowinfo.LabelOf(frame.Must(f.Column(sources[0]))).Words, "_ratio")
 	like := frame.Column{Name: name, Meta: frame.Meta{Meaning: sources[0] + " as a multiple of the baseline's",
-		Method: "ratio of means on the same seeds, 95 %: Fieller's limits from the intervals of both and their difference"}}
+		Method: "ratio of paired means, 95 %: Fieller's limits, from their intervals and that of the difference"}}
 	role.Kind = frame.RoleEstimate
 	f = withEstimates(f, like.WithRole(role).WithLabel(label), ratios, sources...)
 	return f.WithNotes(func(row int) []frame.Note { return notes[row] }, name), nil

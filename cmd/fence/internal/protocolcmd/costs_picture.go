@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
 	"fence/internal/evidence"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -80,7 +81,7 @@ func (p costPicture) figure(rows frame.Frame) (*plots.Figure, error) {
 	if chart.Measure == "" && has(q.Measure) {
 		chart.Measure = q.Measure
 	}
-	if strings.HasSuffix(p.measure, "_ratio") || strings.HasSuffix(p.measure, "_per_million") {
+	if sweepspec.QuotientSources(rows, p.measure) != nil {
 		noFormula := slices.Repeat([]float64{math.NaN()}, rows.Rows()) // the chart recognises a measure by that column
 		rows = frame.Must(rows.With(frame.Floats(p.measure+"_formula", noFormula)))
 	}
