@@ -168,8 +168,10 @@ func TestWhatIgnoresTheWeightsIsRefused(t *testing.T) {
 }
 
 func TestHeatOffersTheColumnsOfRareSampling(t *testing.T) {
-	table := csvOf(t, rarely(t, "compare --trials 2 -f csv"))
-	got := sweepspec.WithRates(table, leasecmd.FiguresOf(true)...).Columns()
+	t.Chdir(t.TempDir())
+	rarely(t, "compare --trials 2 -o t.csv") // a ratio needs the baseline from the .meta.json file
+	table := sweepspec.WithRates(frame.Must(frame.ReadFile("t.csv")), leasecmd.FiguresOf(true)...)
+	got := frame.Must(sweepspec.WithNormalised(table, frame.Frame{}, leasecmd.FiguresOf(true)...)).Columns()
 	got = slices.DeleteFunc(got, regexp.MustCompile(`^posture$|_basis$|_seed$`).MatchString)
 	if want := leasecmd.FiguresOf(true); !slices.Equal(slices.Sorted(slices.Values(got)),
 		slices.Sorted(slices.Values(want))) {
