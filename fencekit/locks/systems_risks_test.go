@@ -1,8 +1,10 @@
 package locks
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -198,4 +200,89 @@ func checkProposal(t *testing.T, s *renewal.Survival) {
 			t.Errorf("%s has the risk %+v in this answer:\n%v", s.Proposed.Phrase(), r, s)
 		}
 	}
+}
+
+// durationIn returns the number that a pattern captures in a text, or 0.
+func durationIn(text, pattern, unit string) time.Duration {
+	if match := regexp.MustCompile(pattern).FindStringSubmatch(text); match != nil {
+		return frame.Must(time.ParseDuration(match[1] + unit))
+	}
+	return 0
+}
+
+// follow returns the settings that a deployment runs with, once the user has done what a remedy says.
+func (d deployment) follow(remedy string, l renewal.Lease) renewal.Lease {
+	l.Lasts = cmp.Or(durationIn(remedy, `use a (?:lease|ttl) of ([\d.]+) s`, "s"), l.Lasts)
+	l.Deadline = min(l.Deadline, cmp.Or(durationIn(remedy, `at most ([\d.]+) s`, "s"), l.Deadline))
+	if limit := durationIn(remedy, `maxSessionTimeout=(\d+)`, "ms"); limit > 0 {
+		l = inForce(l)
+		l.Lasts = min(l.Lasts, limit)
+		return l
+	}
+	return d.runs(l)
+}
+
+// secondRow returns the settings in the second row of an answer's table, which may be the shortest ones.
+func secondRow(s *renewal.Survival) renewal.Lease {
+	if s.Proposed != nil {
+		return *s.Proposed
+	}
+	l, f := s.Lease, frame.Must(s.Frame())
+	l.Lasts = time.Duration(frame.Must(frame.Col[float64](f, "lease_s"))[1] * float64(time.Second))
+	if l.Renewals > 0 {
+		l.Retry = l.Lasts / time.Duration(l.Renewals)
+	}
+	settings := frame.Must(frame.Col[string](f, "settings"))[1]
+	l.Deadline = durationIn(settings, `(?i)(?:deadline|retry_timeout)\D+([\d.]+)`, "s")
+	l.Retry = cmp.Or(durationIn(settings, `loop_wait\D+(\d+)`, "s"), l.Retry)
+	return l
+}
+
+func TestRemediesAndShorterSettingsPreventTwoLeaders(t *testing.T) {
+	testenv.Slow(t)
+	for i, p := range renewal.Presets() {
+		if !slices.Contains([]string{"kubernetes", "patroni", "redisson", "dynamodb"}, p.Name) {
+			continue
+		}
+		t.Run(p.Name, func(t *testing.T) {
+			t.Parallel()
+			rng, tried := rand.New(rand.NewPCG(2, uint64(i))), 0
+			for range 40 {
+				l, job := drawSettings(rng, p)
+				s := frame.Must(l.Survive(renewal.Fault{Pause: time.Duration(1+rng.IntN(20)) * time.Second}))
+				tried += checkRemedies(t, p.Name, l, job, s)
+			}
+			if tried == 0 {
+				t.Error("nothing was tried, so the test shows nothing")
+			}
+		})
+	}
+}
+
+// checkRemedies runs the shorter settings of an answer, and the remedy of each variant. It returns their number.
+func checkRemedies(t *testing.T, system string, given renewal.Lease, job time.Duration, s *renewal.Survival) (n int) {
+	check := func(what string, l renewal.Lease) {
+		n++
+		if hasTwoLeaders(t, system, l, job) {
+			t.Errorf("%s gives %s, which has two leaders:\n%v", what, l.Phrase(), s)
+		}
+	}
+	rows, advised := lockspec.Of(s).Rows, given
+	if s.Proposed != nil {
+		advised = *s.Proposed
+	} else if len(rows) == 2 && !rows[0].TwoLeaders() {
+		check("the second row", secondRow(s))
+	}
+	for _, d := range deployments(system)[1:] {
+		// The last row has the proposal if there is one. Otherwise users may apply its remedy to either row.
+		r, found := named(rows[len(rows)-1], d.risk)
+		if !found || r.Severity > lockspec.MayOverlap {
+			continue
+		}
+		check(r.Remedy, d.follow(r.Remedy, advised))
+		if s.Proposed == nil && len(rows) == 2 {
+			check(r.Remedy, d.follow(r.Remedy, secondRow(s)))
+		}
+	}
+	return n
 }

@@ -168,7 +168,7 @@ func (q Question) answer(samples int) (*Advice, error) {
 	}
 	a.Remarks = slices.Concat(repeatedPauses, repeatedOutages, a.remarks())
 	a.assessmentMark = lockspec.NewMark(a.assess())
-	lockspec.Of(a).Omitted = a.notConsidered()
+	lockspec.Of(a).Omitted, lockspec.Of(a).Promises = a.notConsidered(), a.given.Promises()
 	a.Warnings = warningsOf(lockspec.Of(a).Stated)
 	return a, nil
 }

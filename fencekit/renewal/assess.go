@@ -3,7 +3,6 @@ package renewal
 import (
 	"slices"
 	"strings"
-	"time"
 
 	"fence/internal/lockspec"
 	"fence/internal/ratetext"
@@ -15,14 +14,24 @@ type assessmentMark = lockspec.Mark[lockspec.Assessment]
 
 // A candidate is a set of settings that an answer shows.
 type candidate struct {
-	label string // such as "your settings"
-	lease *Lease
-	risks []risk
+	lease      *Lease
+	risks      []risk
+	isProposal bool
 }
 
-const currentLabel, proposedLabel = "your settings", "the proposed settings"
+const currentLabel = "your settings"
 
-func (c concern) candidate(label string, l *Lease) candidate { return candidate{label, l, l.risks(c)} }
+func (c concern) candidate(label string, l *Lease) candidate {
+	risks := l.risks(c)
+	for i := range risks {
+		risks[i].row = label
+	}
+	return candidate{lease: l, risks: risks}
+}
+
+func (c concern) proposal(l *Lease) candidate {
+	return candidate{lease: l, risks: c.candidate("the proposed settings", l).risks, isProposal: true}
+}
 
 func (c candidate) isUnsafe() bool { return c.risks != nil && c.risks[0].Severity == lockspec.Unsafe }
 
@@ -63,44 +72,57 @@ func (c concern) assess(rows []candidate, advised int) *lockspec.Assessment {
 // key is equal for the risks that one sentence can state.
 func (r risk) key() [3]string { return [3]string{r.Name, r.claim, r.Text} }
 
+func (r risk) isLike(other risk) bool { return r.key() == other.key() }
+
 // state words a risk of the row with index own for all the rows that share it.
 func (r risk) state(rows []candidate, own, advised int) lockspec.Risk {
 	if r.claim == "" {
 		return r.Risk
 	}
-	var labels, overlaps []string
-	var deadline time.Duration // the longest of those rows
+	var shared []risk // in the rows that the sentences name
 	for i, row := range rows {
-		k := slices.IndexFunc(row.risks, func(other risk) bool { return other.key() == r.key() })
-		if k < 0 {
-			continue
-		}
-		deadline = max(deadline, row.lease.Deadline)
-		isMinor := rows[advised].label == proposedLabel && i != 0 && i != own // beside a proposal, its mark is enough
-		if isMinor || slices.Contains(labels, row.label) {
-			continue
-		}
-		labels = append(labels, row.label)
-		if overlap := row.risks[k].overlap; overlap > 0 {
-			overlaps = append(overlaps, Span(overlap)+" with "+row.label)
+		isMinor := rows[advised].isProposal && i != own // beside a proposal, its mark is enough
+		if i == 0 || !isMinor && row.lease != rows[0].lease {
+			shared = append(shared, sliceutil.Where(row.risks, r.isLike)...)
 		}
 	}
-	addsOverlap := r.Mark != "" && labels[0] != currentLabel && !rows[0].isUnsafe()
+	addsOverlap := r.Mark != "" && !slices.ContainsFunc(rows[0].risks, r.isLike) && !rows[0].isUnsafe()
+	r.Text = textutil.Capitalize(r.claim) + extent(shared, own != advised || addsOverlap) + "."
 	switch {
-	case len(overlaps) == len(labels):
-		r.claim += ", for up to " + textutil.Join(overlaps, "and")
-	case own != advised, addsOverlap:
-		r.claim += " with " + textutil.Join(labels, "or")
-	}
-	r.Text = textutil.Capitalize(r.claim) + "."
-	switch {
-	case r.Severity == lockspec.Unsafe && own != advised && r.fix != nil && r.fix.Lasts != rows[advised].lease.Lasts:
+	case r.fix == nil || r.Mark == "":
+	case r.Severity == lockspec.Unsafe && own != advised && r.fix.Lasts != rows[advised].lease.Lasts:
 		r.Remedy = "" // a second lease would compete with the proposal
-	case r.fix != nil && r.Mark != "" && deadline > r.fix.Deadline: // the lease alone would not do for every row
-		r.Remedy = strings.TrimSuffix(r.Remedy, ".") + " with a " + r.fix.deadlineName() + " of at most " +
-			Seconds(r.fix.Deadline) + "."
+	default:
+		r.Remedy = r.remedyFor(rows, shared)
 	}
 	return r.Risk
+}
+
+// extent returns the end of a claim: how long each row has two leaders if that is known, or else the rows' names.
+func extent(shared []risk, namesRows bool) string {
+	if !slices.ContainsFunc(shared, func(r risk) bool { return r.overlap <= 0 }) {
+		overlaps := sliceutil.Map(shared, func(r risk) string { return Span(r.overlap) + " with " + r.row })
+		return ", for up to " + textutil.Join(overlaps, "and")
+	}
+	if namesRows {
+		return " with " + textutil.Join(sliceutil.Map(shared, func(r risk) string { return r.row }), "or")
+	}
+	return ""
+}
+
+// remedyFor returns a remedy that is safe whichever row the user starts from, since a lease suits only some deadlines.
+func (r risk) remedyFor(rows []candidate, shared []risk) string {
+	text := r.Remedy
+	if slices.ContainsFunc(rows, func(row candidate) bool { return row.lease.Deadline > r.fix.Deadline }) {
+		text = strings.TrimSuffix(text, ".") + " with a " + r.fix.deadlineName() + " of at most " +
+			Seconds(r.fix.Deadline) + "."
+	}
+	for _, other := range shared {
+		if other.fix != nil && other.fix.Lasts > r.fix.Lasts {
+			text += " With " + other.row + ", use " + Seconds(other.fix.Lasts) + "."
+		}
+	}
+	return text
 }
 
 // warningsOf returns the risks in the form of the exported fields.
@@ -124,7 +146,7 @@ func (a *Advice) assess() *lockspec.Assessment {
 		case l == a.given:
 			rows[i] = current
 		case l == a.Proposed:
-			rows[i], advised = c.candidate(proposedLabel, l), i
+			rows[i], advised = c.proposal(l), i
 			rows[i].risks = append(a.shorteningRisks(current), rows[i].risks...)
 		default:
 			rows[i] = c.candidate("the option \""+a.Options[i].Name+"\"", l)

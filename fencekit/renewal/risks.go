@@ -14,6 +14,7 @@ import (
 // settings share it; see [concern.assess].
 type risk struct {
 	lockspec.Risk
+	row      string        // names the settings, as in "your settings"
 	claim    string        // a clause with the condition and the harm
 	overlap  time.Duration // for how long two replicas lead, or 0 if that is not computed
 	headline string        // of an answer whose current settings have this risk, if it is Unsafe
@@ -54,6 +55,7 @@ const (
 
 	twoLeaders    = "two replicas can lead at once"
 	allowsTwo     = "your settings allow two leaders"
+	giveJob       = "Give your longest with --section."
 	useAFence     = "Use a fence."
 	seeFenceGuide = "To add a fence, see docs/guide/fence-your-table.md."
 )
@@ -78,9 +80,10 @@ func (l *Lease) risks(c concern) []risk {
 		}
 		all = slices.Insert(all, 0, risk{Risk: r}) // it decides whether the lease survives
 	}
-	if g.hasExampleJob && dependsOnJob(&g, c) {
-		add("example-job", lockspec.MayLose, "A "+g.jobName()+" of "+Span(g.Section)+" is only an example.",
-			"Give your longest with --section.")
+	if g.lacksJob() {
+		add("example-job", lockspec.MayLose, "The figures leave out the length of the "+g.jobName()+".", giveJob)
+	} else if g.hasExampleJob && dependsOnJob(&g, c) {
+		add("example-job", lockspec.MayLose, "A "+g.jobName()+" of "+Span(g.Section)+" is only an example.", giveJob)
 	}
 	for _, h := range g.rules().hazards {
 		if !c.outage { // the other faults are survived without it
@@ -112,8 +115,11 @@ func (l *Lease) cutOffRisks(g *Lease) []risk {
 		r.Detail = "With a lease of " + Seconds(g.Lasts) + ", a leader that is cut off works for " + g.cutOffSum() + "."
 		r.fix = l.safeIn(nil, func(*Lease) bool { return true })
 		r.Remedy = l.recommend("Use ", r.fix)
-	case g.Retry == 0, job < g.valid(), g.Section == 0 && g.givesUpInTime():
+	case g.Retry == 0, g.Section == 0 && g.givesUpInTime():
 		return nil
+	case job < g.valid():
+		r.Risk = lockspec.Risk{Name: "kept-lock", Severity: lockspec.MayOverlap, Mark: "kept lock",
+			Text: "If the holder keeps the lock between jobs, " + twoLeaders + ".", Remedy: "Release it after each job."}
 	case job <= longest:
 		r.Text = "If the holder is cut off during a job that outlasts the lease, " + twoLeaders + "."
 		r.Remedy = fenceOrLimit("lease", job)
@@ -134,6 +140,8 @@ func (l *Lease) jobRisks() []risk {
 	limit, name, remedy := l.valid(), "the lease", "Use a longer lease, or renew it while the job runs."
 	if l.Retry > 0 {
 		limit, name, remedy = l.MaxSection, "max.poll.interval.ms", "Raise that limit, or take fewer records at a time."
+	} else if l.Section >= l.rules().longestLease() {
+		remedy = "Split the job, or use a fence."
 	}
 	r := risk{Risk: lockspec.Risk{Name: "long-job", Severity: lockspec.Unsafe, Mark: "long job", Remedy: remedy}}
 	switch {
@@ -161,17 +169,19 @@ func fenceOrLimit(setting string, job time.Duration) string {
 // workerRisks returns the risk that the lease expires in a pause while another process does the work, if there is one.
 func (l *Lease) workerRisks(g *Lease, c concern) []risk {
 	spare := min(l.Lasts-l.Retry, g.Lasts-g.Retry) // an old version does not correct the settings
-	worker := l.rules().worker
-	if worker == "" || c.pause <= max(0, spare) {
+	if l.rules().worker == "" || c.pause <= max(0, spare) {
 		return nil
 	}
-	r := risk{claim: "if " + worker + " keeps running in the pause, " + twoLeaders,
-		Risk: lockspec.Risk{Name: "worker-runs-on", Severity: lockspec.MayOverlap, Mark: "no watchdog",
-			Remedy: "Use a watchdog."}}
+	r := risk{claim: l.workerClaim(), Risk: lockspec.Risk{Name: "worker-runs-on", Severity: lockspec.MayOverlap,
+		Mark: "no watchdog", Remedy: "Use a watchdog."}}
 	if c.pause < longest {
 		r.overlap = c.pause - spare
 	}
 	return []risk{r}
+}
+
+func (l *Lease) workerClaim() string {
+	return "if " + l.rules().worker + " keeps running in the pause, " + twoLeaders
 }
 
 // unsafeHeadline states a clause for the modelled client. A lease that comes from no preset has none.

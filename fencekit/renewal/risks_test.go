@@ -23,6 +23,7 @@ func timed(lease, deadline, retry time.Duration) func(*Lease) {
 
 func TestRisksOfOneFault(t *testing.T) {
 	const cutOff, release = "needs-fence:cut-off", "may-overlap:release-on-cancel"
+	const kept, lostKeys, onZooKeeper = "may-overlap:kept-lock", " may-overlap:lost-keys", "may-overlap:on-zookeeper"
 	defaults := func(*Lease) {}
 	job := func(d time.Duration) func(*Lease) { return func(l *Lease) { l.Section = d } }
 	for _, c := range []struct {
@@ -48,12 +49,20 @@ func TestRisksOfOneFault(t *testing.T) {
 		{"kafka", defaults, Fault{Outage: time.Minute}, false,
 			[]string{cutOff, cutOff + " may-lose:consumer-protocol"}},
 		{"kafka", job(time.Minute), Fault{}, true, []string{cutOff + " may-lose:whole-poll"}},
-		{"dynamodb", job(19 * second), Fault{}, true, []string{""}},
+		{"dynamodb", job(19 * second), Fault{}, true, []string{kept}},
 		{"dynamodb", job(20 * second), Fault{}, true, []string{cutOff}},
 		{"redlock", job(9 * second), Fault{}, false,
 			[]string{"unsafe:long-job may-overlap:lost-keys", "may-overlap:lost-keys"}},
 		{"shedlock", timed(60, 0, 0), Fault{Pause: 90 * second}, false,
-			slices.Repeat([]string{"may-overlap:clock-ahead may-lose:example-job"}, 2)},
+			[]string{"may-overlap:clock-ahead may-lose:example-job"}},
+		{"redlock", timed(1, 0, 0), Fault{Pause: 2 * second}, false,
+			[]string{"may-overlap:lost-keys may-lose:example-job"}},
+		// A shorter lease must not need a fence if the current one does not.
+		{"redisson", job(25 * second), Fault{Pause: 15 * second}, true, []string{kept + lostKeys, kept + lostKeys}},
+		{"dynamodb", func(l *Lease) { l.Lasts, l.Section = 122*second, 120*second }, Fault{}, true, []string{kept}},
+		// ZooKeeper cuts the ttl to 40 s, and the pause can begin 10 s after a renewal.
+		{"patroni", timed(100, 10, 10), Fault{Pause: 45 * second}, false, []string{onZooKeeper, onZooKeeper}},
+		{"patroni", timed(100, 10, 10), Fault{Pause: 30 * second}, false, []string{"", onZooKeeper}},
 	} {
 		l := preset(t, c.system)
 		c.change(&l)
@@ -62,6 +71,43 @@ func TestRisksOfOneFault(t *testing.T) {
 		if s.Survives != c.survives || !slices.Equal(got, c.rows) {
 			t.Errorf("%s, %s, %+v: got %v and %q, want %v and %q", c.system, l.Phrase(), c.fault, s.Survives, got,
 				c.survives, c.rows)
+		}
+	}
+}
+
+func TestRemediesAreComplete(t *testing.T) {
+	job := func(l *Lease) { l.Section = 20 * time.Hour }
+	for _, c := range []struct {
+		system string
+		change func(*Lease)
+		outage time.Duration
+		part   string
+		want   bool
+	}{
+		{"kubernetes", timed(30, 10, 2), 5 * second, "19 s with a deadline of at most 8 s", true},
+		{"kafka", timed(45, 0, 3), 53 * second, "consumer.session.timeout.ms=60000", true},
+		{"kafka", timed(45, 0, 3), 53 * second, "consumer.max.session", false},
+		{"kafka", timed(45, 0, 3), 54 * second, "consumer.max.session.timeout.ms=61000", true},
+		{"zookeeper", timed(30, 0, 10), 70 * second, "SUSPENDED", true},
+		{"sqs", job, 0, "longer lease", false},
+	} {
+		l := preset(t, c.system)
+		c.change(&l)
+		text := strings.Join(frame.Must(l.Survive(Fault{Outage: c.outage})).Warnings, "\n")
+		if strings.Contains(text, c.part) != c.want {
+			t.Errorf("%s, outage of %v: want %q to be present: %v, got\n%s", c.system, c.outage, c.part, c.want, text)
+		}
+	}
+}
+
+func TestPromisesOfCorrectedSettingsNameTheException(t *testing.T) {
+	for deadline, want := range map[time.Duration]bool{10: false, 30: true} {
+		l := preset(t, "patroni")
+		timed(30, deadline, 10)(&l)
+		for _, rows := range [][][]string{l.Promises(), lockspec.Of(frame.Must(l.Survive(Fault{}))).Promises} {
+			if strings.Contains(rows[0][1], "before Patroni 3.2") != want {
+				t.Errorf("%s: got %q", l.Phrase(), rows[0])
+			}
 		}
 	}
 }
@@ -122,8 +168,10 @@ func TestRisksOfRecordings(t *testing.T) {
 		// The pause of 35 s can begin one loop_wait after a renewal.
 		{"patroni", timed(30, 10, 10), "may-overlap:worker-runs-on", []string{" 15 s with your"}},
 		{"patroni", timed(20, 2, 16), "may-overlap:worker-runs-on changed:not-as-given", []string{" 31 s with your"}},
-		// ZooKeeper cuts the ttl to 40 s, which that pause ends in half of all cases, so once in eight years.
-		{"patroni", timed(60, 10, 10), "may-lose:on-zookeeper", []string{"=60000", "once in 8."}},
+		// ZooKeeper cuts the ttl to 40 s, which that pause can outlast.
+		{"patroni", timed(60, 10, 10), "may-overlap:on-zookeeper", []string{"=60000", "PostgreSQL"}},
+		// Each row needs twice its deadline, the retry period and one more second.
+		{"kubernetes", timed(15, 10, 2), "may-overlap:release-on-cancel", []string{" 23 s", " 10 s", " 43 s"}},
 		{"kubernetes", func(l *Lease) { l.ClientOption = "release-on-cancel" }, "unsafe:cut-off",
 			[]string{" 7 s with your", " 12 s with the option", "lease of 23 s", "at most 10 s"}},
 		{"sqs", func(l *Lease) { l.Work = dist.Must(dist.Parse("uniform(1m,40m)")) },

@@ -31,7 +31,7 @@ type Survival struct {
 	// limit outside these settings, such as the server's longest session, or on the system's correcting them.
 	Survives bool
 	// Proposed has the shortest safe settings that survive the fault with every kind of outage, and lower no current
-	// setting. It is nil if no change is needed, or if no settings will do.
+	// setting. It is nil if no change is needed, if no settings will do, or if they depend on an unknown job.
 	Proposed *Lease
 
 	Answer   string   // one sentence
@@ -61,7 +61,7 @@ func (l *Lease) Survive(f Fault) (*Survival, error) {
 		asked.Section, asked.Work = asked.Work.Mean(), dist.Dist{}
 	}
 	s := &Survival{fault: f, given: &asked, isLong: asked.longestHold() == never}
-	s.fitExampleJob()
+	s.dropExampleJob()
 	s.Lease, _ = asked.granted()
 	if why := s.Lease.rejection(); why != "" && !s.isOverview() {
 		return nil, usererr.Op("renewal").Errorf("these settings cannot be used. %s", why)
@@ -72,11 +72,12 @@ func (l *Lease) Survive(f Fault) (*Survival, error) {
 	s.search(rows[0].isUnsafe())
 	advised := 0
 	if s.Proposed != nil {
-		rows, advised = append(rows, c.candidate(proposedLabel, s.Proposed)), 1
+		rows, advised = append(rows, c.proposal(s.Proposed)), 1
 	} else if other := cmp.Or(s.shortest, s.defaults); other != nil {
 		rows = append(rows, c.candidate("the shorter settings", other))
 	}
 	risks := c.assess(rows, advised)
+	risks.Promises = asked.Promises()
 	s.assessmentMark = lockspec.NewMark(risks)
 	s.Answer = cmp.Or(risks.Headline, risks.WithClient(s.verdict()))
 	s.Proposal, s.Notes, s.Warnings = s.proposal(), s.notes(), warningsOf(risks.Stated)
@@ -91,16 +92,17 @@ func (s *Survival) isOverview() bool {
 	return s.isJobOnly() && (s.given.hasExampleJob || s.given.Section == 0 || !s.given.Work.IsZero())
 }
 
-// fitExampleJob handles an example job that is too long for the user's lease. If the fault loses the lease with any
-// job, the answer does not need the user's, so it assumes the longest that fits.
-func (s *Survival) fitExampleJob() {
-	l, instant := s.given, *s.given
+// dropExampleJob handles an example job that is too long for the user's lease. If the fault loses the lease with any
+// job, the verdict does not need the user's, although a proposal does.
+func (s *Survival) dropExampleJob() {
+	instant := *s.given
 	instant.Section = 0
-	if l.hasExampleJob && l.overruns() && !s.survives(&instant, s.fault.kinds()...) {
-		limit := cmp.Or(l.MaxSection, l.valid())
-		l.Section = max(1, (limit - 1).Truncate(l.step()))
+	if s.given.hasExampleJob && s.given.overruns() && !s.survives(&instant, s.fault.kinds()...) {
+		s.given.Section = 0
 	}
 }
+
+func (l *Lease) lacksJob() bool { return l.hasExampleJob && l.Section == 0 }
 
 func (s *Survival) concern() concern {
 	if s.isOverview() {
@@ -129,10 +131,16 @@ func (s *Survival) condition() string {
 func (s *Survival) shorterDefaults() *Lease {
 	l, preset := s.Lease, s.Lease.rules().preset
 	l.Lasts, l.Deadline, l.Retry = preset.Lasts, preset.Deadline, preset.Retry
-	if l.Retry == 0 || s.Lease.Retry == 0 || l.Lasts >= s.Lease.Lasts || !l.sound() || !s.survives(&l, outageKinds...) {
+	if l.Retry == 0 || s.Lease.Retry == 0 || l.Lasts >= s.Lease.Lasts || !l.sound() || !s.isAsGood(&l) {
 		return nil
 	}
 	return &l
+}
+
+// isAsGood reports whether shorter settings survive the fault, and need a fence only if the current ones do.
+func (s *Survival) isAsGood(l *Lease) bool {
+	needsFence := func(l *Lease) bool { return l.longestHold() >= l.valid() }
+	return s.survives(l, outageKinds...) && (!needsFence(l) || needsFence(&s.Lease))
 }
 
 func (f Fault) validate(l *Lease) error {
@@ -160,16 +168,17 @@ func (s *Survival) search(isUnsafe bool) {
 	if s.fault.Outage > 0 {
 		base.tolerateErrors()
 	}
-	survives := func(l *Lease) bool { return s.survives(l, outageKinds...) }
 	switch {
+	case base.lacksJob():
 	case isUnsafe || !s.Survives:
-		s.Proposed = base.safeIn(nil, survives) // a shorter deadline would trade this fault for another
+		// No value is lowered, since a shorter deadline would trade this fault for another.
+		s.Proposed = base.safeIn(nil, func(l *Lease) bool { return s.survives(l, outageKinds...) })
 		return
 	case !s.isHarmless() && !s.isJobOnly():
 		// Nobody needs to shorten a lease, so the shorter one must also survive in the variants.
 		l := base.shortest(base.step(), func(l *Lease) bool {
 			failsIn := func(v variant) bool { return v.remedy == nil && s.concern().harm(l, l.in(v)) != "" }
-			return survives(l) && !slices.ContainsFunc(l.rules().variants, failsIn)
+			return s.isAsGood(l) && !slices.ContainsFunc(l.rules().variants, failsIn)
 		})
 		if l != nil && l.Lasts < base.Lasts {
 			s.shortest = l

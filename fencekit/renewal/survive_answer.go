@@ -108,7 +108,7 @@ func (s *Survival) introduction() string {
 	case s.isJobOnly(), !isUnsafe && s.survives(&s.Lease, s.fault.kinds()...):
 		return "You need at least these settings:"
 	case isUnsafe && s.Survives:
-		return "They survive " + s.phrase(s.fault, "and") + ", but you need at least these values:"
+		return "They survive " + s.phrase(s.fault, "and") + ", but these values prevent two leaders:"
 	case isUnsafe:
 		return "To prevent that and survive " + s.phrase(s.fault, "and") + ", use at least these values:"
 	}
@@ -119,6 +119,8 @@ func (s *Survival) proposal() string {
 	switch {
 	case s.Proposed != nil:
 		return s.introduction()
+	case s.Lease.lacksJob():
+		return "That holds for any " + s.Lease.jobName() + ", but the settings that you need depend on its length."
 	case s.defaults != nil:
 		return "The lease is renewed, so it need not be as long as the job. With the default lease of " +
 			Seconds(s.defaults.Lasts) + ", renewed every " + Span(s.defaults.Retry) + ", a takeover takes " +

@@ -72,18 +72,21 @@ func kafkaLimit(l *Lease) outsideLimit {
 
 // consumerProtocol has the defaults of GroupCoordinatorConfig.java.
 func consumerProtocol() variant {
-	const session, heartbeat = 45 * second, 5 * second
+	const session, maxSession, heartbeat = 45 * second, 60 * second, 5 * second
 	return variant{
 		name: "consumer-protocol", when: "with group.protocol=consumer",
 		change: func(s *system) {
 			s.grant = func(l *Lease, _ *lines) { l.Lasts, l.Retry = session, heartbeat }
 		},
 		remedy: func(l *Lease) string {
-			return "There, the brokers need group.consumer.session.timeout.ms=" +
-				inMillis(l.Lasts+max(0, heartbeat-l.Retry)) + "."
+			needed := l.Lasts + max(0, heartbeat-l.Retry)
+			text := "There, the brokers need group.consumer.session.timeout.ms=" + inMillis(needed)
+			if needed > maxSession {
+				text += " and group.consumer.max.session.timeout.ms=" + inMillis(needed)
+			}
+			return text + "."
 		},
 		requires: "the group uses the classic protocol",
-		detail: "With group.protocol=consumer, the brokers set a session of 45 s and a heartbeat of 5 s. " +
-			"Above 60 s, also raise their group.consumer.max.session.timeout.ms.",
+		detail:   "With group.protocol=consumer, the brokers set a session of 45 s and a heartbeat of 5 s.",
 	}
 }

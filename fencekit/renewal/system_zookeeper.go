@@ -55,7 +55,7 @@ func zooKeeper() *system {
 		shortest: func(*Lease) time.Duration { return 4 * time.Second },
 		hazards: []hazard{{Risk: lockspec.Risk{Name: "error-policy", Severity: lockspec.MayLose,
 			Text:   "By default, LeaderLatch and LeaderSelector give up at any disconnect.",
-			Remedy: "Use SessionConnectionStateErrorPolicy."}}},
+			Remedy: "Use SessionConnectionStateErrorPolicy, and stop work at SUSPENDED to prevent two leaders."}}},
 		tips: "Use the timeout that the client logs as negotiated. " +
 			"A disconnect may be logged two thirds of a timeout late, so add that time to the fault.",
 		needs: sessionLimit,

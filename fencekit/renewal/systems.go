@@ -49,7 +49,7 @@ type system struct {
 
 	notices    time.Duration // how long a holder with a deadline goes on after a pause, if not for its deadline
 	worker     string        // the process that does the work, if another process holds the lease
-	relations  func(*Lease, *lines)
+	relations  func(l *Lease, exceptions string, out *lines)
 	tips       string     // sentences on other clients and on mistakes in their use
 	checkNote  string     // a sentence on what prevents an expiry check before each write
 	keepAlive  *keepAlive // nil if the system has none

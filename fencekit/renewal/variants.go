@@ -48,6 +48,9 @@ func (l *Lease) variantRisks(g *Lease, c concern) (all []risk) {
 		}
 		if addsOverlap(v) {
 			r.Severity, r.Mark, harm = lockspec.MayOverlap, v.mark, twoLeaders
+		} else if !v.asGiven && other.Lasts < g.Lasts && l.workerRisks(&other, c) != nil {
+			// A watchdog is no remedy here, since it goes by the lease that was asked for.
+			r.Severity, r.Mark, harm = lockspec.MayOverlap, v.mark, l.workerClaim()
 		}
 		if harm == "" {
 			continue

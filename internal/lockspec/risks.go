@@ -93,6 +93,8 @@ type Assessment struct {
 	Settings string // the current settings in words
 	Omitted  string // sentences on what the figures leave out, if they come from recordings
 
+	Promises [][]string // what the current settings promise, as rows of a table
+
 	Corrected bool // the system does not use the current settings as they are
 }
 

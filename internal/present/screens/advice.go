@@ -33,12 +33,15 @@ func Advice(a *renewal.Advice, command string) *document.Brief {
 	if len(doubts) == 0 && (b.Detail == "" || repeatsDetail) {
 		b.Detail, proposal = proposal, ""
 	}
-	risks, more := briefRisks(lockspec.Of(a), "details", "the faults that were not counted")
+	stated := lockspec.Of(a).Stated
+	listed := sliceutil.Map(mainOptions(a), func(o renewal.Option) lockspec.Risks { return risksOf(a, o) })
+	unlisted := without(slices.Concat(lockspec.Of(a).Rows...), slices.Concat(listed...))
+	risks, more := briefRisks(stated, unlisted, "details", "the faults that were not counted")
 	opening := slices.Concat(document.Prose(doubts), document.Sentences(proposal), settingLines(a.Proposed), risks)
 	remarks := sliceutil.Map(a.Remarks, func(r string) document.Line { return document.Doubt("Note:", r+".") })
 	b.Body, b.More = []document.Block{opening, optionListing(a), append(adviceGlossary(a), remarks...)}, more
 	if !b.FitsRequired() && len(remarks) > 0 {
-		_, b.More = briefRisks(lockspec.Of(a), frame.Counted(len(remarks), "note")+" on your input",
+		_, b.More = briefRisks(stated, unlisted, frame.Counted(len(remarks), "note")+" on your input",
 			"the faults that were not counted")
 	}
 	if !b.FitsRequired() {
@@ -96,6 +99,10 @@ func mainOptions(a *renewal.Advice) []renewal.Option {
 	return append(options, fence)
 }
 
+func risksOf(a *renewal.Advice, o renewal.Option) lockspec.Risks {
+	return lockspec.Of(a).Rows[slices.IndexFunc(a.Options, func(other renewal.Option) bool { return other.Name == o.Name })]
+}
+
 // OptionLabel returns the name of an option for display. Data files keep the released name "look" for a check.
 func OptionLabel(o renewal.Option) string { return strings.Replace(o.Name, "look", "check", 1) }
 
@@ -121,9 +128,8 @@ func optionListing(a *renewal.Advice) *document.Listing {
 		if a.KnowsStepDowns() {
 			cells = append(cells, rateCells(o.StepDowns)[:cellsPerRate]...)
 		}
-		row := slices.IndexFunc(a.Options, func(other renewal.Option) bool { return other.Name == o.Name })
 		takeover := document.Cell{Text: renewal.Span(o.Leaderless)}
-		l.Rows = append(l.Rows, append(cells, takeover, marksCell(lockspec.Of(a).Rows[row])))
+		l.Rows = append(l.Rows, append(cells, takeover, marksCell(risksOf(a, o))))
 	}
 	return l
 }

@@ -32,15 +32,21 @@ func AddMarks(t *document.Table, rows []lockspec.Risks) {
 	}
 }
 
-// briefRisks returns the risks that a brief screen states, and the sentence that says what --all adds.
-func briefRisks(a *lockspec.Assessment, more ...string) (document.Prose, string) {
-	ofTwoLeaders := sliceutil.Count(a.Stated, func(r lockspec.Risk) bool { return r.Severity <= lockspec.MayOverlap })
-	shown := min(len(a.Stated), max(ofTwoLeaders, mostBriefRisks))
-	if hidden := len(a.Stated) - shown; hidden > 0 {
+// briefRisks returns the risks that a brief screen states, and the sentence that says what --all adds. It leaves out
+// the unlisted risks, which belong only to rows that its table lacks.
+func briefRisks(stated, unlisted lockspec.Risks, more ...string) (document.Prose, string) {
+	risks := without(stated, unlisted)
+	ofTwoLeaders := sliceutil.Count(risks, func(r lockspec.Risk) bool { return r.Severity <= lockspec.MayOverlap })
+	shown := min(len(risks), max(ofTwoLeaders, mostBriefRisks))
+	if hidden := len(stated) - shown; hidden > 0 {
 		more = slices.Insert(more, 0, frame.Counted(hidden, "more risk"))
 	}
 	warning := func(text string) document.Line { return document.Doubt("Warning:", text) }
-	return sliceutil.Map(a.Stated[:shown].Sentences(), warning), "--all adds " + textutil.Join(more, "and") + "."
+	return sliceutil.Map(risks[:shown].Sentences(), warning), "--all adds " + textutil.Join(more, "and") + "."
+}
+
+func without(all, some lockspec.Risks) lockspec.Risks {
+	return sliceutil.Where(all, func(r lockspec.Risk) bool { return !slices.Contains(some.Sentences(), r.String()) })
 }
 
 // settingLines returns the lines to paste, or nil without a proposal.

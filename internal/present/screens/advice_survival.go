@@ -52,7 +52,7 @@ func survivalCells(f frame.Frame) [][]string {
 // Survival says whether a lease survives one fault, and which settings do. f is the frame of s.
 func Survival(s *renewal.Survival, f frame.Frame, command string) *document.Brief {
 	assessment := lockspec.Of(s)
-	risks, more := briefRisks(assessment, "details")
+	risks, more := briefRisks(assessment.Stated, nil, "details")
 	b := &document.Brief{Answer: s.Answer, Detail: s.Proposal, More: more, Command: command,
 		Ran: assessment.Settings + "; " + trace.Program}
 	listing := &document.Listing{Columns: []document.Column{{Head: "option", Left: true}}}
@@ -84,15 +84,15 @@ func SurvivalInFull(p *renewal.Preset, s *renewal.Survival, f frame.Frame, forma
 
 // Promises returns the table of what the settings promise, as data files have it.
 func Promises(s *renewal.Survival) *document.Table {
-	risks := lockspec.Of(s).Rows[0]
+	a := lockspec.Of(s)
 	return &document.Table{Labels: 2, Head: []string{"settings", "what they promise", "risks"},
-		Rows: sliceutil.Map(s.Lease.Promises(), func(row []string) []string { return append(row, risks.Names()) })}
+		Rows: sliceutil.Map(a.Promises, func(row []string) []string { return append(row, a.Rows[0].Names()) })}
 }
 
 // Guarantees is the full form of advice without a fault.
 func Guarantees(p *renewal.Preset, s *renewal.Survival, format, command string) *document.Document {
 	t := &document.Table{Labels: 2, Fit: true, Command: command, Head: []string{"settings", "what they promise"},
-		Rows: s.Lease.Promises(), Notes: []string{p.Token, "Defaults from " + p.Source}}
+		Rows: lockspec.Of(s).Promises, Notes: []string{p.Token, "Defaults from " + p.Source}}
 	return aroundTable(p, s, t, format)
 }
 

@@ -106,7 +106,7 @@ func TestAdviseNamesItsClientAndConditions(t *testing.T) {
 		"dynamodb --lease 15m --section 15m --brief":  "renewed default",
 		"consul --outages 10s":                        "1.32.1 CreateNoChecks agent",
 		"shedlock --lease 1m --section 10m":           "1200s KeepAliveLockProvider",
-		"shedlock --lease 1m --pauses 90s --brief":    "150s --section",
+		"shedlock --lease 1m --pauses 90s --brief":    "any --section",
 		"shedlock --lease 1m --section 10s -f csv":    "settings,what",
 		"openshift --outages 45s -f csv":              "two_leaders",
 	} {

@@ -41,6 +41,7 @@ var knownRisks = []struct {
 	{"may-overlap:on-zookeeper", "--preset patroni --lease 134s --deadline 62s", "on zookeeper, two replicas", nil},
 	{"unsafe:old-patroni", "--preset patroni --deadline 30s", "before patroni 3.2, two replicas", nil},
 	{"may-overlap:lost-keys", "--preset redlock", "if redis loses its keys", nil},
+	{"may-overlap:kept-lock", "--preset dynamodb --section 5s", "keeps the lock between jobs", nil},
 	{"may-overlap:clock-ahead", "--preset shedlock", "clock is ahead", nil},
 	{"may-overlap:redelivery", "--preset sqs", "can deliver any job twice", nil},
 	{"may-overlap:mixed-leases", "--lease 15s,30s", "before client-go 0.27", nil},
@@ -50,6 +51,9 @@ var knownRisks = []struct {
 	{"changed:not-as-given", "--preset etcd --lease 10.5s", "10.5 s counts as 10 s", nil},
 	{"changed:shortest-lease", "--preset etcd --lease 15s,30s", "are for the shortest", nil},
 	{"changed:assumed-lease", "--deadline 30s", "a lease of 35 s is assumed", []string{pause, outage}},
+	{"changed:assumed-deadline", "--lease 8s", "a deadline of 4 s is assumed", []string{pause, outage}},
+	{"changed:assumed-retry", "--lease 4s", "a retry of 0.5 s is assumed", []string{pause, outage}},
+	{"changed:job-file", "--preset sqs --section testdata/jobs.csv", "check: ", []string{noFault, target}},
 	{"changed:refused", "--preset consul --lease 14d", "consul refuses a ttl", []string{noFault}},
 	{"may-lose:old-client-go", "--lease 50s --deadline 47s", "0.32, the lease can be lost", []string{outage}},
 	{"may-lose:consumer-protocol", "--preset kafka --lease 60s", "protocol=consumer, the lease", nil},
@@ -94,11 +98,10 @@ func saved(t *testing.T, flags, form string) (data, prose string) {
 	return data, strings.ToLower(Unwrapped(strings.NewReplacer(`\`, "", "~", " ", "{}", "").Replace(prose)))
 }
 
-
 // hasPicture reports whether advise can draw the answer. It cannot if there is no limit to plot.
 func hasPicture(settings, question string) bool {
-	isNeverRenewed := regexp.MustCompile("redlock|shedlock").MatchString(settings)
-	return question != noFault && !(question == outage && isNeverRenewed)
+	survivesAnyOutage := regexp.MustCompile("redlock|shedlock|dynamodb --section").MatchString(settings)
+	return question != noFault && !(question == outage && survivesAnyOutage)
 }
 
 func TestEveryFormOfEveryQuestionStatesEachRiskOnce(t *testing.T) {
@@ -165,6 +168,16 @@ func TestSavedProposalsHaveTheirRemedies(t *testing.T) {
 			if !strings.Contains(prose, remedy) {
 				t.Errorf("%s as %s lacks %q:\n%s", flags, form, remedy, prose)
 			}
+		}
+	}
+}
+
+func TestBriefWarnsOnlyAboutItsRows(t *testing.T) {
+	testenv.Slow(t)
+	const flags = "--preset patroni --deadline 30s --pauses testdata/short-pauses.csv --target 1/year"
+	for form, want := range map[string]bool{"brief": false, "table": true} {
+		if _, prose := saved(t, flags, form); strings.Contains(prose, "maxsessiontimeout=60000") != want {
+			t.Errorf("%s: want a warning about the doubled lease: %v, got\n%s", form, want, prose)
 		}
 	}
 }
