@@ -202,8 +202,8 @@ func checkProposal(t *testing.T, s *renewal.Survival) {
 	}
 }
 
-// durationIn returns the number that a pattern captures in a text, or 0.
-func durationIn(text, pattern, unit string) time.Duration {
+// capturedDuration returns the number that a pattern captures in a text, or 0.
+func capturedDuration(text, pattern, unit string) time.Duration {
 	if match := regexp.MustCompile(pattern).FindStringSubmatch(text); match != nil {
 		return frame.Must(time.ParseDuration(match[1] + unit))
 	}
@@ -212,9 +212,9 @@ func durationIn(text, pattern, unit string) time.Duration {
 
 // follow returns the settings that a deployment runs with, once the user has done what a remedy says.
 func (d deployment) follow(remedy string, l renewal.Lease) renewal.Lease {
-	l.Lasts = cmp.Or(durationIn(remedy, `use a (?:lease|ttl) of ([\d.]+) s`, "s"), l.Lasts)
-	l.Deadline = min(l.Deadline, cmp.Or(durationIn(remedy, `at most ([\d.]+) s`, "s"), l.Deadline))
-	if limit := durationIn(remedy, `maxSessionTimeout=(\d+)`, "ms"); limit > 0 {
+	l.Lasts = cmp.Or(capturedDuration(remedy, `use a (?:lease|ttl) of ([\d.]+) s`, "s"), l.Lasts)
+	l.Deadline = min(l.Deadline, cmp.Or(capturedDuration(remedy, `at most ([\d.]+) s`, "s"), l.Deadline))
+	if limit := capturedDuration(remedy, `maxSessionTimeout=(\d+)`, "ms"); limit > 0 {
 		l = inForce(l)
 		l.Lasts = min(l.Lasts, limit)
 		return l
@@ -233,8 +233,8 @@ func secondRow(s *renewal.Survival) renewal.Lease {
 		l.Retry = l.Lasts / time.Duration(l.Renewals)
 	}
 	settings := frame.Must(frame.Col[string](f, "settings"))[1]
-	l.Deadline = durationIn(settings, `(?i)(?:deadline|retry_timeout)\D+([\d.]+)`, "s")
-	l.Retry = cmp.Or(durationIn(settings, `loop_wait\D+(\d+)`, "s"), l.Retry)
+	l.Deadline = capturedDuration(settings, `(?i)(?:deadline|retry_timeout)\D+([\d.]+)`, "s")
+	l.Retry = cmp.Or(capturedDuration(settings, `loop_wait\D+(\d+)`, "s"), l.Retry)
 	return l
 }
 
