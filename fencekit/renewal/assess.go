@@ -50,16 +50,15 @@ func (c concern) assess(rows []candidate, advised int) *lockspec.Assessment {
 		}
 	}
 	a.Rows = make([]lockspec.Risks, shown)
-	stated := map[[3]string]lockspec.Risk{}
+	var seen []risk // in the order of a.Stated
 	// The advised row goes first, so a risk that several rows share has the remedy for that one.
 	for _, i := range sliceutil.Distinct(append([]int{advised}, sliceutil.UpTo(len(rows))...)) {
 		for _, r := range rows[i].risks {
-			if _, found := stated[r.key()]; !found {
-				stated[r.key()] = r.state(rows, i, advised)
-				a.Stated = append(a.Stated, stated[r.key()])
+			if !slices.ContainsFunc(seen, r.isLike) {
+				seen, a.Stated = append(seen, r), append(a.Stated, r.state(rows, i, advised))
 			}
 			if i < shown {
-				own := stated[r.key()]
+				own := a.Stated[slices.IndexFunc(seen, r.isLike)]
 				own.Requires = r.Requires
 				a.Rows[i] = append(a.Rows[i], own)
 			}
@@ -69,10 +68,10 @@ func (c concern) assess(rows []candidate, advised int) *lockspec.Assessment {
 	return a
 }
 
-// key is equal for the risks that one sentence can state.
-func (r risk) key() [3]string { return [3]string{r.Name, r.claim, r.Text} }
-
-func (r risk) isLike(other risk) bool { return r.key() == other.key() }
+// isLike reports whether one sentence can state both risks.
+func (r risk) isLike(other risk) bool {
+	return r.Name == other.Name && r.claim == other.claim && r.Text == other.Text
+}
 
 // state words a risk of the row with index own for all the rows that share it.
 func (r risk) state(rows []candidate, own, advised int) lockspec.Risk {
@@ -100,11 +99,11 @@ func (r risk) state(rows []candidate, own, advised int) lockspec.Risk {
 
 // extent returns the end of a claim: how long each row has two leaders if that is known, or else the rows' names.
 func extent(shared []risk, namesRows bool) string {
-	if !slices.ContainsFunc(shared, func(r risk) bool { return r.overlap <= 0 }) {
+	switch {
+	case !slices.ContainsFunc(shared, func(r risk) bool { return r.overlap <= 0 }):
 		overlaps := sliceutil.Map(shared, func(r risk) string { return Span(r.overlap) + " with " + r.row })
 		return ", for up to " + textutil.Join(overlaps, "and")
-	}
-	if namesRows {
+	case namesRows:
 		return " with " + textutil.Join(sliceutil.Map(shared, func(r risk) string { return r.row }), "or")
 	}
 	return ""

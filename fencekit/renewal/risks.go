@@ -172,16 +172,13 @@ func (l *Lease) workerRisks(g *Lease, c concern) []risk {
 	if l.rules().worker == "" || c.pause <= max(0, spare) {
 		return nil
 	}
-	r := risk{claim: l.workerClaim(), Risk: lockspec.Risk{Name: "worker-runs-on", Severity: lockspec.MayOverlap,
-		Mark: "no watchdog", Remedy: "Use a watchdog."}}
+	r := risk{claim: "if " + l.rules().worker + " keeps running in the pause, " + twoLeaders,
+		Risk: lockspec.Risk{Name: "worker-runs-on", Severity: lockspec.MayOverlap, Mark: "no watchdog",
+			Remedy: "Use a watchdog."}}
 	if c.pause < longest {
 		r.overlap = c.pause - spare
 	}
 	return []risk{r}
-}
-
-func (l *Lease) workerClaim() string {
-	return "if " + l.rules().worker + " keeps running in the pause, " + twoLeaders
 }
 
 // unsafeHeadline states a clause for the modelled client. A lease that comes from no preset has none.

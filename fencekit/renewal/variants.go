@@ -48,9 +48,9 @@ func (l *Lease) variantRisks(g *Lease, c concern) (all []risk) {
 		}
 		if addsOverlap(v) {
 			r.Severity, r.Mark, harm = lockspec.MayOverlap, v.mark, twoLeaders
-		} else if !v.asGiven && other.Lasts < g.Lasts && l.workerRisks(&other, c) != nil {
+		} else if runsOn := l.workerRisks(&other, c); runsOn != nil && !v.asGiven && other.Lasts < g.Lasts {
 			// A watchdog is no remedy here, since it goes by the lease that was asked for.
-			r.Severity, r.Mark, harm = lockspec.MayOverlap, v.mark, l.workerClaim()
+			r.Severity, r.Mark, harm = lockspec.MayOverlap, v.mark, runsOn[0].claim
 		}
 		if harm == "" {
 			continue

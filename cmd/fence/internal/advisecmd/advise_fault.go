@@ -103,25 +103,9 @@ func (c *advise) completeLease(fs *pflag.FlagSet, l, preset *renewal.Lease) {
 	}
 }
 
-// survival answers a question without a recording.
-func (c *advise) survival(l renewal.Lease, fault renewal.Fault) (*renewal.Survival, error) {
-	s, err := l.Survive(fault)
-	if err == nil {
-		lockspec.Of(s).Add(c.risks...)
-	}
-	return s, err
-}
-
-// survive writes whether a lease, which the flags have made from a preset, survives one fault.
-func (c *advise) survive(fs *pflag.FlagSet, p *renewal.Preset, l renewal.Lease, fault renewal.Fault) error {
-	c.completeLease(fs, &l, &p.Lease)
-	s, err := c.survival(withOwnSection(l, fs.Changed("section")), fault)
-	if err != nil {
-		return err
-	}
-	if g := &s.Lease; !fs.Changed("section") && g.LimitsWork() && g.Section >= cmp.Or(g.MaxSection, g.Lasts) {
-		return errors.New("the answer depends on how long your longest job takes; give it, as in --section 20s")
-	}
+// writeSurvival writes an answer that needs no recording. It calls write for every form but the brief one.
+func (c *advise) writeSurvival(s *renewal.Survival, write func(rows frame.Frame) error) error {
+	lockspec.Of(s).Add(c.risks...)
 	rows, err := s.Frame()
 	if err != nil {
 		return err
@@ -130,29 +114,43 @@ func (c *advise) survive(fs *pflag.FlagSet, p *renewal.Preset, l renewal.Lease, 
 		return err
 	}
 	defer c.o.Close()
+	if c.o.WantsBrief() {
+		return c.o.WriteBrief(screens.Survival(s, rows, c.a.CommandLine()))
+	}
+	if c.o.IsData() {
+		c.a.RemarkEach(slices.Concat([]string{s.Answer}, s.Notes))
+	}
+	return write(rows)
+}
+
+// survive writes whether a lease, which the flags have made from a preset, survives one fault.
+func (c *advise) survive(fs *pflag.FlagSet, p *renewal.Preset, l renewal.Lease, fault renewal.Fault) error {
+	c.completeLease(fs, &l, &p.Lease)
+	s, err := withOwnSection(l, fs).Survive(fault)
+	if err != nil {
+		return err
+	}
+	if g := &s.Lease; !fs.Changed("section") && g.LimitsWork() && g.Section >= cmp.Or(g.MaxSection, g.Lasts) {
+		return errors.New("the answer depends on how long your longest job takes; give it, as in --section 20s")
+	}
 	for _, flag := range []string{"target", "recorded", "margin", "longer", "write-every", "write-takes"} {
 		if fs.Changed(flag) {
 			c.a.Remark("--%s has no effect without a recording", flag)
 		}
 	}
-	switch {
-	case c.o.WantsBrief():
-		return c.o.WriteBrief(screens.Survival(s, rows, c.a.CommandLine()))
-	case cli.IsPicture(c.o.Format()):
-		chart, err := takeoverChart(fault, evidence.WithoutCaveats(rows))
-		if err == nil {
-			evidence.AddToFigure(chart, lockspec.Of(s).Stated.Sentences())
+	return c.writeSurvival(s, func(rows frame.Frame) error {
+		switch {
+		case cli.IsPicture(c.o.Format()):
+			return c.o.WritePicture(takeoverChart(fault, rows, lockspec.Of(s).Stated))
+		case c.o.IsData():
+			return c.o.WriteRows(views.Origin{}, rows, nil)
 		}
-		return c.o.WritePicture(chart, err)
-	case c.o.IsData():
-		c.a.RemarkEach(slices.Concat([]string{s.Answer}, s.Notes))
-		return c.o.WriteRows(views.Origin{}, rows, nil)
-	}
-	return c.o.WriteDocument(screens.SurvivalInFull(p, s, rows, c.o.Format(), c.a.CommandLine()))
+		return c.o.WriteDocument(screens.SurvivalInFull(p, s, rows, c.o.Format(), c.a.CommandLine()))
+	})
 }
 
 // takeoverChart plots the takeover time of each option against the longest fault that it survives.
-func takeoverChart(fault renewal.Fault, rows frame.Frame) (*plots.Figure, error) {
+func takeoverChart(fault renewal.Fault, rows frame.Frame, risks lockspec.Risks) (*plots.Figure, error) {
 	limit, label, asked := "pause_limit_s", "longest pause survived (s)", fault.Pause
 	if fault.Pause == 0 {
 		limit, label, asked = cmp.Or(fault.OutageKind, "lose")+"_limit_s", "longest outage survived (s)", fault.Outage
@@ -161,6 +159,10 @@ func takeoverChart(fault renewal.Fault, rows frame.Frame) (*plots.Figure, error)
 		return nil, errors.New("cannot plot settings that survive outages of any length; write a table instead")
 	}
 	mark := plots.Reference{At: asked.Seconds(), Upright: true, Label: "asked: " + renewal.Seconds(asked)}
-	return plots.Curves{X: limit, Y: "leaderless_s", By: "option", XLabel: label, YLabel: "takeover after a crash (s)",
-		Finish: plots.Finish{References: []plots.Reference{mark}}}.Figure(rows)
+	chart, err := plots.Curves{X: limit, Y: "leaderless_s", By: "option", XLabel: label, YLabel: "takeover after a crash (s)",
+		Finish: plots.Finish{References: []plots.Reference{mark}}}.Figure(evidence.WithoutCaveats(rows))
+	if err == nil {
+		evidence.AddToFigure(chart, risks.Sentences())
+	}
+	return chart, err
 }
