@@ -100,7 +100,8 @@ func mainOptions(a *renewal.Advice) []renewal.Option {
 }
 
 func risksOf(a *renewal.Advice, o renewal.Option) lockspec.Risks {
-	return lockspec.Of(a).Rows[slices.IndexFunc(a.Options, func(other renewal.Option) bool { return other.Name == o.Name })]
+	row := slices.IndexFunc(a.Options, func(other renewal.Option) bool { return other.Name == o.Name })
+	return lockspec.Of(a).Rows[row]
 }
 
 // OptionLabel returns the name of an option for display. Data files keep the released name "look" for a check.

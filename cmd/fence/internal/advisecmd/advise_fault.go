@@ -159,8 +159,9 @@ func takeoverChart(fault renewal.Fault, rows frame.Frame, risks lockspec.Risks) 
 		return nil, errors.New("cannot plot settings that survive outages of any length; write a table instead")
 	}
 	mark := plots.Reference{At: asked.Seconds(), Upright: true, Label: "asked: " + renewal.Seconds(asked)}
-	chart, err := plots.Curves{X: limit, Y: "leaderless_s", By: "option", XLabel: label, YLabel: "takeover after a crash (s)",
-		Finish: plots.Finish{References: []plots.Reference{mark}}}.Figure(evidence.WithoutCaveats(rows))
+	chart, err := plots.Curves{X: limit, Y: "leaderless_s", By: "option", XLabel: label,
+		YLabel: "takeover after a crash (s)", Finish: plots.Finish{References: []plots.Reference{mark}},
+	}.Figure(evidence.WithoutCaveats(rows))
 	if err == nil {
 		evidence.AddToFigure(chart, risks.Sentences())
 	}

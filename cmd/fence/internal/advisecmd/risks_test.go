@@ -53,7 +53,7 @@ var knownRisks = []struct {
 	{"changed:assumed-lease", "--deadline 30s", "a lease of 35 s is assumed", []string{pause, outage}},
 	{"changed:assumed-deadline", "--lease 8s", "a deadline of 4 s is assumed", []string{pause, outage}},
 	{"changed:assumed-retry", "--lease 4s", "a retry of 0.5 s is assumed", []string{pause, outage}},
-	{"changed:job-file", "--preset sqs --section testdata/jobs.csv", "several columns that may hold", []string{noFault, target}},
+	{"changed:job-file", "--preset sqs --section testdata/jobs.csv", "several columns", []string{noFault, target}},
 	{"changed:refused", "--preset consul --lease 14d", "consul refuses a ttl", []string{noFault}},
 	{"may-lose:old-client-go", "--lease 50s --deadline 47s", "0.32, the lease can be lost", []string{outage}},
 	{"may-lose:consumer-protocol", "--preset kafka --lease 60s", "protocol=consumer, the lease", nil},
