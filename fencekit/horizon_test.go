@@ -230,7 +230,7 @@ func TestWarningsAboutTheHorizon(t *testing.T) {
 		"step-every=1h":                                              "gives 0 steps",
 		"step-every=lognormal(1s,4)":                                 "step-every",
 		"step-every=1h clock=monotonic":                              "",
-		longPause + "end=cut":                                        "About 100 % of the",
+		longPause + "end=cut":                                        "about 100 % of the",
 		longPause:                                                    "",
 		"pause=pareto(1ms,0.9)":                                      "infinite mean",
 		"pause=100h":                                                 "still cut off",

@@ -83,7 +83,8 @@ func (o Costs) read(t *table, others []string) costsData {
 				d.limits = cmp.Or(t.intervalName(o.Measure), "interval")
 			}
 		}
-		if s.written = sliceutil.Distinct(s.written); len(s.written) != 1 || s.written[0] == "" {
+		s.written = sliceutil.Distinct(s.written)
+		if len(s.written) != 1 || s.written[0] == "" {
 			s.written = nil // a text must hold for the whole line
 		}
 		d.add(s)

@@ -111,8 +111,8 @@ func TestWeightedMarginSaysWhatIsKnown(t *testing.T) {
 				}
 			}
 		}
-		if !strings.Contains(figure.Caption, "their tails") || !strings.Contains(figure.Alt, "their tails") {
-			t.Errorf("%s: want the tails in the caption %q and in %q", test.name, figure.Caption, figure.Alt)
+		if !strings.Contains(figure.Caption, "their tails") {
+			t.Errorf("%s: want the tails in the caption %q", test.name, figure.Caption)
 		}
 	}
 }

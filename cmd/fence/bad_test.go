@@ -306,7 +306,7 @@ func TestManyWarningsAreFew(t *testing.T) {
 	for line, want := range map[string]string{
 		"grid --postures check --vary margin=2999ms..4s/1ms": "(1,001 of 1,002 rows)",
 		"grid --vary margin=3s,4s,5s,6s":                     "(check)",
-		"margin --margins 3s,4s,5s,6s,7s":                    "is left\n",
+		"margin --margins 3s,4s,5s,6s,7s":                    "likewise with other values\n",
 	} {
 		r := Fence(Words(line + " --trials 1 -f csv")...)
 		if r.Code != cli.ExitFine || strings.Count(r.Errors, "warning: margin") != 1 ||

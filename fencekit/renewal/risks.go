@@ -31,7 +31,7 @@ type concern struct {
 	harm func(modelled, variant *Lease) string
 }
 
-// overviewConcern is that of a question without a fault.
+// overviewConcern is the concern of a question without a fault.
 var overviewConcern = concern{errors: true, harm: func(modelled, variant *Lease) string {
 	if variant.Lasts < modelled.Lasts {
 		return "the lease lasts only " + Seconds(variant.Lasts)

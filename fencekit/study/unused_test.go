@@ -1,14 +1,10 @@
 package study
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
-	"fence/fencekit/frame"
 	"fence/fencekit/locks"
-	"fence/fencekit/protocol"
-	"fence/internal/testenv"
 )
 
 func TestSweepFamilyWarnsOnceAboutAKnobThatNoRowUses(t *testing.T) {
@@ -34,32 +30,6 @@ func TestSweepFamilyWarnsOnceAboutAKnobThatNoRowUses(t *testing.T) {
 	}
 	if len(entries()) == 0 {
 		t.Error("no sweep was cached")
-	}
-}
-
-func TestASweepOfOneRunWarnsAsThatRunDoes(t *testing.T) {
-	testenv.Slow(t)
-	f, warnings := locks.Family, 0 // a copy, as a user with further measures has
-	for _, k := range f.AllKnobs() {
-		algorithm, value := validValue(&f, k, k.Name)
-		if value == "" {
-			continue
-		}
-		run := frame.Must(f.Run(t.Context(), algorithm, protocol.Setting{N: 3, Seed: 1}.With(k.Name, value)))
-		want := f.Summary(run.Log)[3:]
-		warnings += len(want)
-		var got []string
-		text := logged(func() { SweepFamily(&f, "algorithm="+algorithm, "n=3", "runs=1", k.Name+"="+value) })
-		for line := range strings.Lines(text) {
-			_, warning, _ := strings.Cut(line, "study: ")
-			got = append(got, strings.TrimSpace(warning))
-		}
-		if !slices.Equal(got, want) {
-			t.Errorf("%s=%s: the sweep says %q, and the run %q", k.Name, value, got, want)
-		}
-	}
-	if warnings < 10 {
-		t.Errorf("only %d warnings were compared", warnings)
 	}
 }
 

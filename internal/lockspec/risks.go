@@ -40,7 +40,7 @@ type Risk struct {
 // String returns the risk and its remedy.
 func (r Risk) String() string { return textutil.Sentences(r.Text, r.Remedy) }
 
-// Risks are those of one set of settings, or of a whole answer. The worst comes first.
+// Risks lists the risks of one set of settings, or of a whole answer. The worst comes first.
 type Risks []Risk
 
 // Sorted returns the risks by their severity.

@@ -31,3 +31,27 @@ func TestAKnobThatEveryClientOverrides(t *testing.T) {
 		}
 	}
 }
+
+func TestUnusedKnobsOfOneRun(t *testing.T) {
+	for _, c := range []struct{ preset, knobs, want string }{
+		{"plain", "P1.stall=45s", "P1.stall had no effect: it needs renew"},
+		{"plain", "P1.stall=45s P1.renew=1s", ""},
+		{"plain", "count-from=reply check=gate", "it needs check=clock"},
+		{"plain", "pause=20s pause-at=5s", "no client paused"},
+		{"etcd", "renew=0s", ""}, // its retry is not the user's
+		{"etcd", "crash-every=1m", "it needs lead"},
+		{"etcd", "lead=1m holds=3", "a run with lead ignores it"},
+		{"etcd", "lead=1m pause=1s", "it needs pause-every"},
+	} {
+		setting := protocol.Setting{N: 3}
+		for knob := range strings.FieldsSeq(c.knobs) {
+			name, value, _ := strings.Cut(knob, "=")
+			setting = setting.With(name, value)
+		}
+		o := protocol.CostOptions{Algorithms: []string{c.preset}, Settings: []protocol.Setting{setting}, Runs: 1}
+		got := strings.Join(InSweep(t.Context(), &locks.Family, o), "")
+		if !strings.Contains(got, c.want) || c.want == "" && got != "" {
+			t.Errorf("%s: got %q, want %q", c.knobs, got, c.want)
+		}
+	}
+}

@@ -223,6 +223,9 @@ func measureCosts(o *cli.Output, f *protocol.Family, options protocol.CostOption
 		return rows, nil
 	}
 	rows = evidence.Without(rows, evidence.Assumption)
+	if cli.IsPicture(o.Format()) { // its caption is computed from the notes
+		return rows, nil
+	}
 	return evidence.Described(rows, evidence.WithoutCaveats(rows).Caption()+presetLeases(rows)), nil
 }
 

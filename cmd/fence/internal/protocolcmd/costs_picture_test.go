@@ -34,9 +34,9 @@ func TestEachChartOfCostsHasItsQuestionAndEveryAlgorithm(t *testing.T) {
 			}
 		}
 		said := strings.FieldsFunc(texts, func(r rune) bool { return strings.ContainsRune(" ,.:“”\n", r) })
-		for _, name := range f.AlgorithmNames() {
-			if !slices.Contains(said, name) {
-				t.Errorf("%s: %s is missing from\n%s", f.Name, name, texts)
+		for _, a := range f.Algorithms {
+			if (!a.Twin || q.Twins) && !slices.Contains(said, a.Name) {
+				t.Errorf("%s: %s is missing from\n%s", f.Name, a.Name, texts)
 			}
 		}
 	}

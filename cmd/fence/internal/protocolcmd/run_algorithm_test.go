@@ -77,7 +77,7 @@ func TestAlgorithmCommands(t *testing.T) {
 		{"costs termination -n 2,4 --runs 5", 0,
 			"0 in every run:\n- announcements while a process is active"},
 		{"costs mutex -n 2,4 --runs 2 -o costs.png", 0, ""},
-		{"costs mutex -n 2,4 --runs 2 -f svg", 0, "2 simulated runs. Every run uses load = 1.0."},
+		{"costs mutex -n 2,4 --runs 2 -f svg", 0, "Every run uses load = 1.0."},
 		{"costs mutex --algorithms bakery -n 2,4 --runs 2 -o bakery.png", 0, ""},
 	} {
 		r := Fence(Words(c.args)...)
