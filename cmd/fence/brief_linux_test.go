@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -114,9 +115,12 @@ func TestResultsOpenWithTheirAnswerOnOneScreen(t *testing.T) {
 
 func TestAdviceFitsAScreenAndKeepsItsLimits(t *testing.T) {
 	testenv.Slow(t)
-	t.Chdir("../..")
+	t.Chdir(t.TempDir())
+	if err := os.Symlink(filepath.Join(Checkout, "data"), "data"); err != nil {
+		t.Fatal(err)
+	}
 	t.Setenv("NO_COLOR", "1")
-	doubtful := filepath.Join(t.TempDir(), "a.csv")
+	const doubtful = "a.csv" // the screen names it three times, so a path of random length would vary its height
 	WriteFile(t, doubtful, "# recorded: 35040h\nwait_s,duration_min\n1,25\n2,0.01\n")
 	const drawn = "--pauses data/drawn-pauses.csv"
 	lines := []string{"--pauses " + doubtful, drawn + " --lease 11s", "--outages data/drawn-outages.csv"}
