@@ -217,7 +217,8 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 		{"lanes --schedule 0.4.0/finish.json -f log", "0.4.0/finish.log"},
 		{"lanes --schedule 0.4.0/rare.json -f log", "0.4.0/rare.log"},
 		{"run 0.5.0/system.log -f log", "0.5.0/system.log"},
-		{"run 0.6.0/leader.log -f log", "0.6.0/leader.log"},
+		// 0.6.0/leader.log is only read, below: its release on cancel was too short, so running it gives another log.
+		{"run 0.6.0/partition.log -f log", "0.6.0/partition.log"},
 		{"run 0.6.0/bully.log -f log", "0.6.0/bully.log"},
 		{"run 0.6.0/raft.log -f log", "0.6.0/raft.log"},
 		{"snapshot solve 0.6.0/exercise.yaml -f csv", "0.6.0/exercise.csv"},
