@@ -164,7 +164,13 @@ func TestSeveralTimelinesAndRemarks(t *testing.T) {
 		if r := Fence(Words(command + " two.md --timeline 3")...); !strings.Contains(r.Errors, "within [1, 2]") {
 			t.Errorf("%s --timeline 3 says %q", command, r.Errors)
 		}
-		if r := Fence(Words(command + " late.csv")...); strings.Count(r.Out+r.Errors, "midnight") != 1 {
+		r = Fence(Words(command + " late.csv")...)
+		inOutput, inErrors := strings.Count(r.Out, "midnight"), strings.Count(r.Errors, "midnight")
+		if command == "player" { // a page is not read in the terminal, so both have the remark
+			if inOutput != 1 || inErrors != 1 {
+				t.Errorf("player: the remark on midnight is in the page %d times, and in %q", inOutput, r.Errors)
+			}
+		} else if inOutput+inErrors != 1 {
 			t.Errorf("%s: want the remark on midnight once, got\n%s%s", command, r.Out, r.Errors)
 		}
 		if r := Fence(Words(command + " late.csv --quiet")...); strings.Contains(r.Errors, "midnight") {
