@@ -15,7 +15,7 @@ import (
 
 // withSliders are cells whose sliders need no kernel.
 var withSliders = []string{`%%
-t := study.Sweep("lease=3s,5s,10s", "margin=0s..2s/500ms", "trials=50")
+t := study.Sweep("lease=3s,5s,10s", "margin=0s..2s/500ms", "work=uniform(390ms,2850ms)", "trials=50")
 nb.Show(t.Plot("margin", "abort_pct").By("posture").Slider("lease"))`, `%%
 e := fencekit.New()
 e.Trials = 5000
