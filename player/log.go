@@ -210,6 +210,7 @@ func (s *scene) leases(l *trace.Log, lanes map[string]int, first int, at []time.
 		}
 	}
 	story := trace.ReadStory(l)
+	story.EndAtFailedChecks()
 	for _, x := range story.Leases {
 		text := x.Holder + " has the lock"
 		if x.Token != "" {

@@ -160,6 +160,7 @@ function point(board, pair) {
     const share = n / Number(figure.dataset.most);
     const dot = /** @type {HTMLElement} */ (figure.querySelector("i"));
     dot.hidden = chosen.margin === OFF;
+    figure.classList.toggle("beyond", share > 1);
     dot.style.left = `${(100 * chosen.margin) / (board.margins.length - 1)}%`;
     dot.style.bottom = `${100 * Math.min(share, 1)}%`;
     /** @type {HTMLElement} */ (figure.querySelector("strong")).textContent =

@@ -133,6 +133,7 @@ func (r *race) read(k int) error {
 			return err
 		}
 		r.stories[i] = trace.ReadStory(l)
+		r.stories[i].EndAtFailedChecks()
 	}
 	return nil
 }

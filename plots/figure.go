@@ -364,12 +364,17 @@ func (f *Figure) Texts() ([]TextBox, error) {
 	return sliceutil.Map(boxes, func(b canvas.TextBox) TextBox { return TextBox(b) }), err
 }
 
-// Text returns the title, the caption and the alternative text, a paragraph each: what stands beside a figure.
+// Text returns the title, the caption, the alternative text and the origin, in paragraphs, for the file beside a figure.
 func (f *Figure) Text() string {
 	title, caption, alt := f.Words()
 	parts := sliceutil.Where([]string{title, caption, alt}, func(s string) bool { return s != "" })
 	if f.controls != "" {
 		parts = append(parts, "Controls: "+f.controls)
+	}
+	if o := f.Origin; o.Program != "" && o.Seed != "" {
+		parts = append(parts, "Version: "+o.Program+". First seed: "+o.Seed+".")
+	} else if o.Program != "" {
+		parts = append(parts, "Version: "+o.Program+".")
 	}
 	if f.Origin.Command != "" {
 		parts = append(parts, "Made by: "+f.Origin.Command)

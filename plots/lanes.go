@@ -213,7 +213,8 @@ func (l *Lanes) Figure() (*Figure, error) {
 	}
 	body := charts.body()
 	body.lanes = &settled
-	body.title, body.caption, body.alt = settled.title(charts), settled.caption(charts), settled.alt(charts)
+	body.words = settled.caption(charts)
+	body.title, body.caption, body.alt = settled.title(charts), body.words.String(), settled.alt(charts)
 	f := newFigure(body)
 	f.Title, f.Caption, f.Alt, f.Origin = body.title, body.caption, body.alt, originOf(l.log.Header)
 	f.notes = notesOf(l.log.Header)
@@ -228,6 +229,7 @@ type sceneBody interface {
 	columns() []frame.Column
 	stacked(p *canvas.Renderer, bodies []chart.Body) []chart.Body
 	with(f *Figure, finish Finish) (*Figure, error)
+	jointCaption(figures []*Figure) (joint string, rests []string)
 }
 
 // lanesBody is the body of a figure of lanes.
@@ -235,8 +237,9 @@ type lanesBody struct {
 	*chart.Custom
 	scene func(p *canvas.Renderer) *scene.Chart
 
-	lanes               *Lanes // what the figure was made from, for Figure.With; nil for other scenes
-	title, caption, alt string // as generated, to detect edits
+	lanes               *Lanes     // what the figure was made from, for Figure.With; nil for other scenes
+	title, caption, alt string     // as generated, to detect edits
+	words               runCaption // the parts of caption
 }
 
 // newLanesBody returns the body that draws a scene, which a function returns for each drawing.

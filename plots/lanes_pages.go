@@ -74,7 +74,7 @@ func (l *Lanes) perPage(w *scene.Window, height vg.Length, fixed, moving []strin
 	charts := &chartOnce{l: l, w: w}
 	whole := charts.of(p)
 	_, entries := whole.Build(p.Width)
-	f := &Figure{Theme: Theme(p.Theme), Title: l.title(charts), Caption: l.caption(charts)}
+	f := &Figure{Theme: Theme(p.Theme), Title: l.title(charts), Caption: l.caption(charts).String()}
 	f.notes = notesOf(l.log.Header)
 	of := func(lanes float64) vg.Length {
 		s := chart.Custom{

@@ -1,6 +1,7 @@
 package plots_test
 
 import (
+	"context"
 	"errors"
 	"strings"
 	"testing"
@@ -9,6 +10,8 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/lease"
+	"fence/fencekit/locks"
+	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 	"fence/internal/testenv"
 	"fence/plots"
@@ -20,6 +23,17 @@ func init() {
 		drawn{"lanes-fenced", func() (*plots.Figure, error) {
 			log, err := replayed(lease.Fencing)
 			return laneFigure(log, err, func(l *plots.Lanes) { l.Title, l.To = "The same race fenced", 12*time.Second })
+		}},
+		drawn{"lanes-margin-works", func() (*plots.Figure, error) {
+			run, err := locks.Family.Run(context.Background(), "plain", protocol.Setting{N: 2, Seed: 1,
+				Knobs: map[string]string{"lease": "6s", "renew": "2s", "check": "clock", "margin": "2s", "lead": "20s",
+					"P1.start": "0s", "P2.start": "1s", "fault": "at 7s partition leader <-> svc"}})
+			if err != nil {
+				return nil, err
+			}
+			return laneFigure(locks.Family.Drawn(run.Log), nil, func(l *plots.Lanes) {
+				l.From, l.To = 5*time.Second, 18*time.Second
+			})
 		}},
 		drawn{"lanes-order", func() (*plots.Figure, error) {
 			log, err := seeded(7, lease.CheckFencing)
@@ -185,11 +199,13 @@ func TestLanesSayWhereTheyComeFrom(t *testing.T) {
 	if figure.Title != title {
 		t.Errorf("title %q, want %q", figure.Title, title)
 	}
-	if got, want := figure.Caption, "At 10.704 s, a write by C2 (token 1) is applied although its lease is "+
-		"over. The lanes show 209 events from 3.649 s to 119.972 s. "+
-		"This is the trial with seed 7, under the posture “fencing”. It used default parameters; "+
-		trace.Program+"."; got != want {
-		t.Errorf("caption %q, want %q", got, want)
+	for _, want := range []string{"seed 7", "“fencing”", "lease=3s", "At 10.704 s"} {
+		if !strings.Contains(figure.Caption, want) {
+			t.Errorf("caption %q lacks %q", figure.Caption, want)
+		}
+	}
+	if text := figure.Text(); !strings.Contains(text, trace.Program) || strings.Contains(figure.Caption, trace.Program) {
+		t.Errorf("want the version beside the caption, and not in it:\n%s", text)
 	}
 	want := plots.Origin{Program: trace.Program, Command: "fence lanes --seed 7", Seed: "7", Params: string(log.Header.Params)}
 	if figure.Origin != want {
@@ -205,15 +221,15 @@ func TestLanesSayThePublishedRateOfRecordedPauses(t *testing.T) {
 	}
 	published := string(log.Header.Params)
 	recorded := strings.Replace(published, `"pause":"uniform(1s,17s)"`, `"pause":"file(p.csv,pause_ms)"`, 1)
-	for params, want := range map[string]string{
-		recorded: "used pause=file(p.csv,pause_ms), pause-p=0.29 by default, and otherwise default parameters; ",
-		strings.Replace(recorded, `"pause-rate":0`, `"pause-rate":2`,
-			1): "used pause=file(p.csv,pause_ms), pause-rate=2, and otherwise",
+	for params, want := range map[string]bool{
+		recorded: true,
+		strings.Replace(recorded, `"pause-rate":0`, `"pause-rate":2`, 1): false,
+		published: false,
 	} {
 		log.Header.Params = []byte(params)
 		figure, err := laneFigure(log, nil, nil)
-		if err != nil || !strings.Contains(figure.Caption, want) {
-			t.Errorf("got %q and error %v, want it to say %q", figure.Caption, err, want)
+		if err != nil || strings.Contains(figure.Caption, "pause-p=0.29") != want {
+			t.Errorf("got %q and error %v; want pause-p in it: %v", figure.Caption, err, want)
 		}
 	}
 }

@@ -45,7 +45,6 @@ func (o MarginLanes) Figure(run *trace.Log) (*Figure, error) {
 			counted(n, "write"), mostMarginLanes)
 	}
 	b := newMarginBody(t, writes, o.Margin)
-	made := madeOf(run.Header, "")
 	var err error
 	if o.Aligned {
 		b.aligned, err = newAlignedLanes(t, writes, o.Margin)
@@ -58,7 +57,8 @@ func (o MarginLanes) Figure(run *trace.Log) (*Figure, error) {
 	}
 	f := newFigure(b)
 	f.Title, f.Alt, f.Origin = b.title(), b.alt(), originOf(run.Header)
-	f.Caption = sentences("Each client aborts its write if its expiry check falls within the margin", made)
+	f.Caption = sentences("Each client aborts its write if its expiry check falls within the margin",
+		runCaptionOf(run.Header).without("posture", "margin").String())
 	return f, nil
 }
 

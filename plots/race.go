@@ -41,9 +41,9 @@ func (o Race) Figure(runs ...*trace.Log) (*Figure, error) {
 		b.steps, b.endedEarly = t.steps(b), t.held.Early
 	}
 	f, h := newFigure(b), runs[0].Header
-	f.Title, f.Caption, f.Alt, f.Origin = cmp.Or(o.Title, t.title(b)), madeOf(h, "")+".", b.alt(), originOf(h)
+	f.Title, f.Alt, f.Origin = cmp.Or(o.Title, t.title(b)), b.alt(), originOf(h)
 	f.notes = notesOf(h)
-	f.Caption = strings.Join(append(notesOf(h), f.Caption), " ")
+	f.Caption = sentences("How a write arrives after its lock has expired", runCaptionOf(h).without("posture").String())
 	return f, nil
 }
 

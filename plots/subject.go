@@ -93,9 +93,12 @@ func (b chartBody) lead() subject {
 	return b.subject(b.Chart)
 }
 
-// jointSubject returns the subject of some panels, and their captions without their own. It returns "" unless each is
-// a chart whose caption still begins with its subject.
+// jointSubject returns the subject of some panels, and their captions without their own. It returns "" unless all are
+// charts or all are lanes, and their captions still begin with their subjects.
 func (o Layout) jointSubject(figures []*Figure) (joint string, rests []string) {
+	if lanes, ok := figures[0].body.(sceneBody); ok {
+		return lanes.jointCaption(figures)
+	}
 	var leads []subject
 	var whats, wholes []string
 	for i, f := range figures {

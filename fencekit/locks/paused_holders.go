@@ -11,7 +11,15 @@ import (
 var pausedHolders = leadership.Excuse{Rule: Exclusion, Count: countOverlaps,
 	Remark: "note: pauses violated the rule “mutual exclusion”, as they can under any setting: " +
 		pausedHolder,
-	Definition: "for mutual exclusion, " + pausedHolder}
+	Definition: "for mutual exclusion, " + pausedHolder, Scope: exclusionScope}
+
+// exclusionScope explains why the rule can be violated while overlap_s_per_hour is 0.
+func exclusionScope(knobs map[string]string) string {
+	if knobs["check"] == "none" || knobs["on-abort"] == "stop" {
+		return ""
+	}
+	return "for mutual exclusion, a client counts as a holder even after a failed check has stopped its writes"
+}
 
 const pausedHolder = "a paused client counts as a holder until it learns that its lease is over"
 

@@ -10,7 +10,6 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 	"fence/internal/experiment/sweepspec"
-	"fence/internal/input/jsonobject"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )
@@ -90,23 +89,18 @@ func (t Table) familyLog(seed uint64) (log *trace.Log, setting protocol.Setting)
 func (t Table) familyLanes(seed uint64) *plots.Lanes {
 	log, setting := t.familyLog(seed)
 	log = t.family.family.Drawn(log)
-	var from, to time.Duration
-	if _, leads := setting.Knobs["lead"]; leads {
-		var event string
-		if from, to, event = firstIncident(log); event != "" {
-			about := fmt.Sprintf("The figure shows one part of the run by default: the time around %s.", event)
-			log.Header.Extra = jsonobject.WithText(log.Header.Extra, "about", about)
-		}
-	}
+	t.annotate(log)
 	lanes := nb.Must(plots.NewLanes(log))
-	lanes.From, lanes.To = from, to
+	if _, leads := setting.Knobs["lead"]; leads {
+		lanes.From, lanes.To = firstIncident(log)
+	}
 	return lanes
 }
 
 // firstIncident returns the part of a leader's run that is most worth drawing, since an hour of renewals cannot be
 // read. That is the first write of a client after another has begun to work, or else the first change of the holder.
-// If there is neither, event is "".
-func firstIncident(log *trace.Log) (from, to time.Duration, event string) {
+// If there is neither, both results are 0.
+func firstIncident(log *trace.Log) (from, to time.Duration) {
 	holder := ""
 	confirmed := map[string]time.Duration{} // by client, the time of its last grant or renewal while it worked
 	around := func(client string, at time.Duration) (from, to time.Duration) {
@@ -120,18 +114,16 @@ func firstIncident(log *trace.Log) (from, to time.Duration, event string) {
 				confirmed[holder] = e.At
 			}
 		case trace.KindBegin:
-			if holder != "" && event == "" {
+			if holder != "" && to == 0 {
 				from, to = around(holder, e.At)
-				event = "the first change of the holder"
 			}
 			holder = e.Actor
 			confirmed[holder] = e.At
 		case trace.KindApplied, trace.KindRefused:
 			if writer := e.First("by"); writer != holder {
-				from, to = around(writer, e.At)
-				return from, to, "the first write of a former holder"
+				return around(writer, e.At)
 			}
 		}
 	}
-	return from, to, event
+	return from, to
 }

@@ -7,9 +7,11 @@ import (
 	"time"
 
 	"fence/fencekit"
+	"fence/fencekit/audit"
 	"fence/fencekit/election"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/fencekit/locks"
 	"fence/internal/testenv"
 )
 
@@ -47,12 +49,12 @@ func TestLanesOfAPlainSweepAreThoseOfTheExperiment(t *testing.T) {
 func TestLanesNameThePostureAndTheFaults(t *testing.T) {
 	table := With(mine, noFaults, destroyed).Sweep("trials=1", "postures=check,mine+fencing")
 	for posture, want := range map[string]string{
-		"check":        "seed 3, under the posture “check”. ",
-		"mine+fencing": "seed 3, under the posture “mine+fencing”. ",
+		"check":        "seed 3, the posture “check”",
+		"mine+fencing": "seed 3, the posture “mine+fencing”",
 	} {
-		change := "Changed model: own faults none;"
+		change := "Changed model: own faults none."
 		if posture != "check" {
-			change = "Changed model: own posture mine, own faults none;"
+			change = "Changed model: own posture mine, own faults none."
 		}
 		title, caption, _ := table.Where("posture", posture).Lanes(3).Words()
 		if !strings.HasPrefix(title, "Six unlocked writes are aborted.") ||
@@ -131,5 +133,47 @@ func TestLanesTakeARangeLinesAndNotes(t *testing.T) {
 	}
 	if _, _, alt := lanes.XRange(0, nil).Words(); !strings.Contains(alt, "from 0 s") {
 		t.Errorf("a range from 0 gives %q", alt)
+	}
+}
+
+func TestCaptionsOfLanes(t *testing.T) {
+	table := SweepFamily(&locks.Family, "algorithm=plain", "n=2", "lease=10s", "work=lease/3", "writes=1", "runs=1",
+		"P1.start=0s", "P2.start=1s", "P1.pause=15s", "pause-at=2s", "fence=none,lower")
+	bare, fenced := table.Where("fence", "none"), table.Where("fence", "lower")
+	captionOf := func(f Figure) string { return f.For("acm").Figure().Caption }
+	check := func(name, caption string, counts map[string]int) {
+		for text, want := range counts {
+			if got := strings.Count(caption, text); got != want {
+				t.Errorf("%s: %q occurs %d times, want %d: %s", name, text, got, want, caption)
+			}
+		}
+		if words := len(strings.Fields(caption)); words > 70 {
+			t.Errorf("%s: %d words: %s", name, words, caption)
+		}
+	}
+	check("panels", captionOf(Stack(bare.Lanes(1), fenced.Lanes(1)).Letters()), map[string]int{
+		"lease=10s": 1, "P1.pause=15s": 1, "work=lease/3": 1, "3.33": 0, "pause-at": 0, "plain": 0,
+		"(a) With fence=none": 1, "(b) With fence=lower": 1, "fence=": 2, "destroys": 1, "refused": 1})
+	check("a range", captionOf(bare.Lanes(1).XRange("0s", "5s")), map[string]int{"part of": 1, "destroys": 0})
+	own := captionOf(bare.Caption("A pause loses a write.").Lanes(1).XRange("1s", "30s"))
+	check("own sentence", own, map[string]int{"Leases and writes": 0, "fence=none": 1, "destroys": 1})
+	if !strings.HasPrefix(own, "A pause loses a write. ") {
+		t.Errorf("the caption does not begin with the author's sentence: %s", own)
+	}
+}
+
+func TestAViolationThatThePictureLacksIsExplained(t *testing.T) {
+	setting := []string{"algorithm=plain", "n=2", "lease=6s", "renew=2s", "lead=20s", "runs=2",
+		"fault=at 7s partition leader <-> svc"}
+	for check, want := range map[string]bool{"check=clock margin=2s": true, "check=none": false} {
+		table := SweepFamily(&locks.Family, append(setting, strings.Fields(check)...)...)
+		if text := table.Select("takeover_s").String(); strings.Contains(text, "failed") != want {
+			t.Errorf("%s: want failed checks in the caveat: %v\n%s", check, want, text)
+		}
+		log, _ := table.familyLog(1)
+		verdict := locks.Family.Rules[0].Judge(log)
+		if verdict.Outcome != audit.Violated || strings.Contains(verdict.Sentence, "failed check") != want {
+			t.Errorf("%s: got %v", check, verdict)
+		}
 	}
 }

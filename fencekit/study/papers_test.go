@@ -132,13 +132,13 @@ func TestResolution(t *testing.T) {
 
 func TestLanesForAPaper(t *testing.T) {
 	f := leaderSweep("fault=at 5s pause leader for 3s", "runs=1").Lanes(1)
-	checkDrawn(t, f, "Seed 1", "by default")
-	checkDrawn(t, f.Title("").Names("P1=billing", "S=orders"), "!Seed 1", "!by default", "billing", "orders", "!P1")
+	checkDrawn(t, f, "Seed 1")
+	checkDrawn(t, f.Title("").Names("P1=billing", "S=orders"), "!Seed 1", "billing", "orders", "!P1")
 	checkDrawn(t, Stack(f, f), "!Seed 1")
 	f = SweepFamily(&locks.Family, "algorithm=plain", "n=1", "lease=12s", "renew=7s", "retry=1s", "check=clock",
 		"work=70s", "writes=14", "restart-ttl=yes", "failovers=1", "failover-every=18s", "failover-takes=25s",
 		"runs=1").Lanes(1)
-	checkDrawn(t, f, "knows it", "failover takes 25 s")
+	checkDrawn(t, f, "check fails: abort", "failover takes 25 s")
 }
 
 func TestCaptionsOfPanelsKeepAbbreviations(t *testing.T) {

@@ -117,6 +117,7 @@ func (opt Lanes) story(l *Log) *Story {
 	if opt.Happened > 0 {
 		s.Locks = ReadStory(l).Locks
 	}
+	s.EndAtFailedChecks()
 	return s
 }
 

@@ -18,12 +18,13 @@ const nothing = -1
 type teller struct {
 	*Story
 	ledger *Ledger
-	ends   []int           // see HoldEnds
-	closes map[int][]party // by event, whose holds it ends
-	holds  map[party]int   // how many holds a party has open
-	open   map[party]int   // the belief of a party that goes on
-	checks map[string]int  // the newest check of a write
-	sends  map[string]int  // the newest send of a write
+	ends   []int            // see HoldEnds
+	closes map[int][]party  // by event, whose holds it ends
+	holds  map[party]int    // how many holds a party has open
+	open   map[party]int    // the belief of a party that goes on
+	checks map[string]int   // the newest check of a write
+	sends  map[string]int   // the newest send of a write
+	pauses map[string][]int // those of an actor since its last crash
 
 	fences       map[[2]string]fenceState // by resource and object
 	fencesReadOf func(client string) bool
@@ -32,7 +33,7 @@ type teller struct {
 func newTeller(l *Log) *teller {
 	return &teller{Story: &Story{}, ledger: NewLedger(), ends: HoldEnds(l), closes: map[int][]party{}, holds: map[party]int{},
 		open: map[party]int{}, checks: map[string]int{}, sends: map[string]int{}, fences: map[[2]string]fenceState{},
-		fencesReadOf: fencescope.Reads(l.Header.Params)}
+		pauses: map[string][]int{}, fencesReadOf: fencescope.Reads(l.Header.Params)}
 }
 
 // event takes the next event, which has the index i.
@@ -41,11 +42,15 @@ func (t *teller) event(i int, e Event) {
 	switch e.Kind {
 	case KindFailover:
 		t.failover(e)
-	case KindBegin, KindEnd, KindCrash, KindRestart:
+	case KindBegin, KindEnd, KindRestart:
 		t.believe(i, e)
+	case KindCrash:
+		t.believe(i, e)
+		t.endPauses(e)
 	case KindPause:
 		length, _ := e.Duration("for") // one that is not told is 0
 		stop := Span{e.At, later(e.At, max(0, length))}
+		t.pauses[e.Actor] = append(t.pauses[e.Actor], len(t.Pauses))
 		t.Pauses = append(t.Pauses, Pause{Span: stop, Actor: e.Actor, For: length, Seq: e.Seq})
 	case KindClockStep:
 		by, _ := e.Duration("by")
@@ -85,6 +90,17 @@ func (e Event) until() time.Duration {
 		return d
 	}
 	return forever
+}
+
+// endPauses cuts short the pauses of a process that crashes, since it restarts without them.
+func (t *teller) endPauses(crash Event) {
+	for _, i := range t.pauses[crash.Actor] {
+		if p := &t.Pauses[i]; p.To > crash.At {
+			p.To = crash.At
+			p.For = p.Length()
+		}
+	}
+	delete(t.pauses, crash.Actor)
 }
 
 func (t *teller) failover(e Event) {

@@ -77,7 +77,7 @@ func newHandoverBuilder(p *canvas.Renderer, h *Handover) *handoverBuilder {
 	unknown := canvas.Style{Color: r.Lease.Color, Fill: p.Background, Hatch: canvas.Slash}
 	b.assumed = newSubject(p, unknown, asBar, "assumed", "assumed to lead: no line shows it", "assumed to lead")
 	b.failures = newSubject(p, shaped(r.Lost, canvas.Times), asMark, "request fails", "a request fails")
-	b.others = newSubject(p, canvas.Style{Color: p.Muted}, asMark, "log line")
+	b.others = newSubject(p, canvas.Style{Color: p.Muted}, asMark, "small dots: other log lines")
 	b.subjects = []*subject{b.expiry, b.overrun, b.silent, b.leads, b.assumed, b.failures, b.others}
 	for i, host := range h.Hosts {
 		height := hostBelow + barHeight + hostAbove

@@ -1,0 +1,178 @@
+package plots
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"fence/fencekit/trace"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+	"fence/plots/internal/canvas"
+	"fence/plots/internal/numfmt"
+)
+
+// runCaption holds the parts of the caption of a picture of one run.
+type runCaption struct {
+	subject  string
+	lead     string            // the words before the settings
+	settings map[string]string // all of the run, each as a phrase such as "lease=3s"
+	shown    []string          // the names of the settings that identify the run, in order
+	rest     []string          // sentences
+}
+
+func (c runCaption) String() string { return sentences(c.subject, c.setup(), sentences(c.rest...)) }
+
+// setup returns the sentence on the settings that are shown.
+func (c runCaption) setup() string {
+	phrases := sliceutil.Map(c.shown, func(name string) string { return c.settings[name] })
+	phrases = sliceutil.Where(phrases, func(phrase string) bool { return phrase != "" })
+	if len(phrases) == 0 {
+		return ""
+	}
+	return c.lead + " " + textutil.Join(phrases, "and")
+}
+
+// without returns the caption without some of its settings.
+func (c runCaption) without(names ...string) runCaption {
+	c.shown = sliceutil.Where(c.shown, func(name string) bool { return !slices.Contains(names, name) })
+	return c
+}
+
+// The settings that a caption gives if they are in use, also where only one process has them.
+var (
+	trialSettings = []string{"posture", "lease", "margin", "failover"}
+	runSettings   = []string{"algorithm", "n", "lease", "check", "margin", "fence", "pause", "pause-every",
+		"crash-every", "fault"}
+)
+
+// runCaptionOf returns the caption for the header of a log, without a subject. The other settings are in the origin.
+func runCaptionOf(h trace.Header) runCaption {
+	extra, values := extraOf(h), settingsOf(h)
+	c := runCaption{lead: "The run has", settings: map[string]string{}}
+	c.rest = append(notesOf(h), canvas.Literal(textutil.Capitalize(extra.Model)))
+	names := runSettings
+	if h.Family == "lease" && values["algorithm"] == "" {
+		c.lead, names = "The trial has", trialSettings
+		if strings.Contains(values["pause"], "file(") && values["pause-rate"] == "0" {
+			c.rest = append(c.rest, "The recorded pauses come with pause-p="+values["pause-p"]+", not at their own rate")
+		}
+	}
+	for line := range strings.SplitSeq(extra.Settings, "\n") {
+		name, typed, _ := strings.Cut(line, "=")
+		values[name] = cmp.Or(typed, values[name])
+		names = append(slices.Clip(names), name)
+	}
+	if h.Version > 0 && h.Seed > 0 {
+		c.settings["seed"] = seedOf(h)
+		c.shown = []string{"seed"}
+	}
+	keys := sortedKeys(values)
+	for _, key := range keys {
+		c.settings[key] = settingPhrase(key, values[key])
+	}
+	for _, name := range sliceutil.Distinct(names) {
+		c.shown = append(c.shown, sliceutil.Where(keys, func(key string) bool {
+			isOff := slices.Contains([]string{"0s", "none", "plain"}, values[key]) && key != "fence"
+			return (key == name || strings.HasSuffix(key, "."+name)) && !isOff
+		})...)
+	}
+	c.shown = sliceutil.Distinct(c.shown)
+	return c
+}
+
+// settingsOf returns the settings in a header that are numbers or words. A family has its knobs in the member "set".
+func settingsOf(h trace.Header) map[string]string {
+	var params map[string]any
+	_ = json.Unmarshal(h.Params, &params) // a log may have none
+	if knobs, ok := params["set"].(map[string]any); ok {
+		maps.Copy(params, knobs)
+	}
+	values := map[string]string{"posture": h.Posture}
+	for name, value := range params {
+		switch value.(type) {
+		case string, float64, bool:
+			values[name] = fmt.Sprint(value)
+		}
+	}
+	return values
+}
+
+func settingPhrase(name, value string) string {
+	switch {
+	case value == "":
+		return ""
+	case name == "posture", name == "algorithm", name == "fault":
+		return canvas.Literal("the " + name + " “" + value + "”")
+	}
+	return canvas.Literal(name + "=" + value)
+}
+
+// caption says what the lanes are of, which run it is, and what to see first.
+func (l *Lanes) caption(charts *chartOnce) runCaption {
+	w, h := charts.w, l.log.Header
+	what, run := "Events", "one run"
+	c := runCaptionOf(h)
+	switch {
+	case l.log.IsLease():
+		what = "Leases and writes"
+		c.rest = append(c.rest, canvas.Literal(l.staleWrite(w)))
+	case l.ByOwnClocks:
+		c.rest = append(c.rest, canvas.Literal(charts.plain().Backwards()))
+	}
+	if h.Version == 0 {
+		run = "a timeline"
+	}
+	if events := l.log.Events; l.From > events[0].At || l.To != 0 && l.To < events[len(events)-1].At {
+		run = "part of " + run
+	}
+	c.subject = cmp.Or(canvas.Literal(extraOf(h).Heading), what+" in "+run+", by process")
+	c.rest = append(c.rest, canvas.Literal(textutil.Capitalize(l.Legend)))
+	if w.More > 0 {
+		c.rest = append(c.rest, "Only the first "+numfmt.Fixed(float64(w.Drawn), 0)+" of "+
+			counted(w.Drawn+w.More, "event")+" are drawn")
+	}
+	return c
+}
+
+// jointCaption returns what the captions of panels of lanes share, and the rest of each, which begins with the settings
+// in which the panels differ. It returns "" if a panel is something else, or has a caption or a subject of its own.
+func (b lanesBody) jointCaption(figures []*Figure) (joint string, rests []string) {
+	var all []runCaption
+	for _, f := range figures {
+		lanes, _ := f.body.(lanesBody)
+		if lanes.lanes == nil || f.Caption != lanes.caption || lanes.words.subject != b.words.subject {
+			return "", nil
+		}
+		all = append(all, lanes.words)
+	}
+	varied := variedSettings(all)
+	for _, c := range all {
+		c.subject, c.lead, c.shown = "", "With", varied
+		rests = append(rests, c.String())
+	}
+	shared := b.words.without(varied...)
+	shared.lead, shared.rest = "All panels have", nil
+	return shared.String(), rests
+}
+
+// variedSettings returns the names of the settings in which some runs differ. Two algorithms can differ in dozens, and
+// then only those that identify a run count.
+func variedSettings(all []runCaption) []string {
+	const mostVaried = 3
+	var shown, others []string
+	for _, c := range all {
+		shown = append(shown, c.shown...)
+		others = append(others, sortedKeys(c.settings)...)
+	}
+	varies := func(name string) bool {
+		return slices.ContainsFunc(all, func(c runCaption) bool { return c.settings[name] != all[0].settings[name] })
+	}
+	if varied := sliceutil.Where(sliceutil.Distinct(slices.Concat(shown, others)), varies); len(varied) <= mostVaried {
+		return varied
+	}
+	return sliceutil.Where(sliceutil.Distinct(shown), varies)
+}
