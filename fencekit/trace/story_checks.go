@@ -2,6 +2,7 @@ package trace
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"sort"
 	"time"
@@ -47,8 +48,8 @@ func (s *Story) decisions() map[string][]decision {
 	for _, x := range s.Sends {
 		all[x.Actor] = append(all[x.Actor], decision{x.At, x.Seq, true})
 	}
-	for _, own := range all {
-		slices.SortFunc(own, func(a, b decision) int { return cmp.Compare(a.seq, b.seq) })
+	for _, actor := range slices.Sorted(maps.Keys(all)) {
+		slices.SortFunc(all[actor], func(a, b decision) int { return cmp.Compare(a.seq, b.seq) })
 	}
 	return all
 }
