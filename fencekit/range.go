@@ -4,11 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"math/big"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"fence/internal/lazyregexp"
 	"fence/internal/usererr"
 )
 
@@ -102,7 +102,7 @@ func between(from, to, step *big.Int, write func(*big.Int) string) ([]string, er
 }
 
 // decimal is a number without an exponent, short enough for any parameter. places is how many decimals it may have.
-var decimal = regexp.MustCompile(`^([-+]?)(?:([0-9]{1,20})(?:\.([0-9]{0,20}))?|\.([0-9]{1,20}))$`)
+var decimal = lazyregexp.New(`^([-+]?)(?:([0-9]{1,20})(?:\.([0-9]{0,20}))?|\.([0-9]{1,20}))$`)
 
 const places = 20
 

@@ -1,13 +1,13 @@
 package plots
 
 import (
-	"regexp"
 	"strings"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
+	"fence/internal/lazyregexp"
 	"fence/internal/timetext"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
@@ -59,7 +59,7 @@ func (m Landmark) text(p *canvas.Renderer, c draw.Canvas, at vg.Point) chart.Tex
 }
 
 // site matches the part of a source that a caption shows: the host and, for a repository, its owner and name.
-var site = regexp.MustCompile(`^https://(github\.com/[^/]+/[^/]+|[^/]+).*`)
+var site = lazyregexp.New(`^https://(github\.com/[^/]+/[^/]+|[^/]+).*`)
 
 // landmarkSources names landmarks with their sources, for a caption.
 func landmarkSources(landmarks []Landmark) string {

@@ -2,10 +2,10 @@ package shell
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 
 	"fence/internal/display"
+	"fence/internal/lazyregexp"
 	"fence/internal/usererr"
 )
 
@@ -13,7 +13,7 @@ import (
 const longestValue, longestLine, mostLines = 300, 1500, 60
 
 // value is a quoted text or a word.
-var value = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|[^\s"]+`)
+var value = lazyregexp.New(`"(?:[^"\\]|\\.)*"|[^\s"]+`)
 
 // Brief returns a message as one line that neither floods a terminal nor acts on it. What is too long loses its middle, since a
 // message begins with the place and ends with what would be right.

@@ -2,12 +2,12 @@ package clocksync
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
 	"fence/internal/input/duration"
+	"fence/internal/lazyregexp"
 )
 
 const day = 24 * time.Hour
@@ -20,7 +20,7 @@ type dial struct {
 }
 
 // clockReading matches hours, minutes, seconds, their fraction, and am or pm. Some courses write 10:54:23:674.
-var clockReading = regexp.MustCompile(
+var clockReading = lazyregexp.New(
 	`(?i)^([01]?\d|2[0-3]):([0-5]\d)(?::([0-5]\d)(?:[.:](\d{1,9}))?)?(?: ?([ap])\.?m\.?)?$`)
 
 // readReading reads 2:50, 10:54:23.674, 3:05 pm, 120ms or an offset such as -0.4s. The unit is that of a dial.

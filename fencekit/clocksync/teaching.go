@@ -2,7 +2,6 @@ package clocksync
 
 import (
 	"errors"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -108,7 +108,7 @@ func hasOffsets(in *protocol.Instance) bool {
 }
 
 // atReading matches a step that is timed by a clock reading.
-var atReading = regexp.MustCompile(`\bat \d+:\d`)
+var atReading = lazyregexp.New(`\bat \d+:\d`)
 
 // The delays of a lesson that gives none.
 const usualDelay, usualInternal = "5ms", "20ns"

@@ -3,7 +3,6 @@ package consensus
 import (
 	"errors"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,6 +13,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 )
 
@@ -82,7 +82,7 @@ func logsOf(in *protocol.Instance) ([][]uint64, error) {
 }
 
 // namesEntries matches a step that names an entry, or a message that may carry or acknowledge one.
-var namesEntries = regexp.MustCompile(`(?i)#|\b(appends?|acks?|stores|overwrites|lacks)\b|(receives|loses)( from|$)`)
+var namesEntries = lazyregexp.New(`(?i)#|\b(appends?|acks?|stores|overwrites|lacks)\b|(receives|loses)( from|$)`)
 
 // lessonNodes returns the nodes of a lesson. No timer runs in them: the steps say who calls an election.
 func lessonNodes(like service, s protocol.Setting) []sim.Node {

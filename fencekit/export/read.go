@@ -2,9 +2,9 @@ package export
 
 import (
 	"bytes"
-	"regexp"
 
 	"fence/fencekit/trace"
+	"fence/internal/lazyregexp"
 	"fence/internal/usererr"
 )
 
@@ -15,9 +15,9 @@ const headSize = 16 << 10
 
 var (
 	// A list of records, or an object with one. Ours may have long parameters before the list.
-	chromeStart = regexp.MustCompile(`^\s*(\{\s*"(displayTimeUnit|otherData)"|\{(?s:.*)"traceEvents"\s*:|\[\s*\{(?s:.*)"ph"\s*:\s*".")`)
+	chromeStart = lazyregexp.New(`^\s*(\{\s*"(displayTimeUnit|otherData)"|\{(?s:.*)"traceEvents"\s*:|\[\s*\{(?s:.*)"ph"\s*:\s*".")`)
 	// A regular expression in the first line, or a host with its clock in one of the first four.
-	shivizStart = regexp.MustCompile(`^\s*([^#\n]*\(\?<clock>|(.*\n){0,3} *(\d+ )?[^\s#"]+ +\{ *"[^\n]*" *: *\d+ *\}\s*(\n|$))`)
+	shivizStart = lazyregexp.New(`^\s*([^#\n]*\(\?<clock>|(.*\n){0,3} *(\d+ )?[^\s#"]+ +\{ *"[^\n]*" *: *\d+ *\}\s*(\n|$))`)
 )
 
 // Recognises reports whether a text is for [Read]: a log of ShiViz, or a trace in Chrome's format.

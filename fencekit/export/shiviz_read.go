@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
 	"fence/internal/input/textfile"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 )
 
@@ -20,7 +21,7 @@ import (
 const goVectorParser = `(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`
 
 // clockLine is a host and its clock, after a timestamp if GoVector was asked for them.
-var clockLine = regexp.MustCompile(`^(?:(\d+) )?(\S+) +\{ *"`)
+var clockLine = lazyregexp.New(`^(?:(\d+) )?(\S+) +\{ *"`)
 
 // readShiViz reads a log by the regular expression in its first line, or as pairs of lines.
 func readShiViz(data []byte) (*trace.Log, error) {

@@ -3,12 +3,13 @@ package graph
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
+
+	"fence/internal/lazyregexp"
 )
 
-var arrow = regexp.MustCompile(`-*>|→`)
+var arrow = lazyregexp.New(`-*>|→`)
 
 // Find returns the place of the node with a name, or -1.
 func (g *Graph) Find(name string) int {

@@ -2,15 +2,15 @@ package locks
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"fence/fencekit/protocol"
+	"fence/internal/lazyregexp"
 )
 
 // losesDisk matches a fault such as "at 5s crash S lose".
-var losesDisk = regexp.MustCompile(`lose\s*(;|\n|#|$)`)
+var losesDisk = lazyregexp.New(`lose\s*(;|\n|#|$)`)
 
 // prevents returns the counters of writes that the knobs keep at 0 by design.
 func prevents(_ *protocol.Algorithm, s protocol.Setting) (measures []string) {

@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"fence/internal/lazyregexp"
 	"fence/internal/notebook/slider"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -77,7 +77,7 @@ func exportFigures(drawn []any, v Values, format string) (string, error) {
 	return "Wrote " + textutil.Join(sliceutil.Map(paths, filepath.ToSlash), "and"), nil
 }
 
-var notInValues = regexp.MustCompile(`[^\pL\pN.]+`)
+var notInValues = lazyregexp.New(`[^\pL\pN.]+`)
 
 // exportName returns a file name, without its extension, from the title of a figure and the values of the controls.
 func exportName(figure any, v Values) string {

@@ -9,7 +9,6 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
-	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -17,6 +16,7 @@ import (
 	"github.com/janpfeifer/gonb/gonbui/protocol"
 
 	"fence/fencekit/outfile"
+	"fence/internal/lazyregexp"
 )
 
 // The endings of names that are files: those that figures are written in, and those that are asked for in vain.
@@ -90,7 +90,7 @@ func writerOf(figure any) (func(path string) error, error) {
 	}, nil
 }
 
-var notInNames = regexp.MustCompile(`[^a-z0-9]+`)
+var notInNames = lazyregexp.New(`[^a-z0-9]+`)
 
 // slugOf returns what a figure's title gives to the name of a file, which may be nothing.
 func slugOf(figure any) string {

@@ -10,12 +10,12 @@ import (
 	"image"
 	"io"
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"fence/internal/display"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliderhtml"
 )
 
@@ -260,7 +260,7 @@ func pngSize(image []byte) (width, height int, err error) {
 }
 
 // markup matches inline code, or bold text that may contain inline code. Asterisks inside code are literal.
-var markup = regexp.MustCompile("`([^`\n]+)`|\\*\\*((?:`[^`\n]+`|.)+?)\\*\\*")
+var markup = lazyregexp.New("`([^`\n]+)`|\\*\\*((?:`[^`\n]+`|.)+?)\\*\\*")
 
 // sentence makes the output of a sentence with markup.
 func sentence(text string) bundle {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	"fence/fencekit/nb"
 	"fence/internal/experiment/sweepspec"
 	"fence/internal/input/duration"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 )
 
@@ -27,7 +27,7 @@ type input struct {
 }
 
 // valueRange matches a prefix, the three parts of from..to/step, and a suffix.
-var valueRange = regexp.MustCompile(`^(.*[\s(,])?(-?\d[^\s(,/]*?)\.\.([^\s/;,)]*)(?:/([^\s;,)]*))?(.*)$`)
+var valueRange = lazyregexp.New(`^(.*[\s(,])?(-?\d[^\s(,/]*?)\.\.([^\s/;,)]*)(?:/([^\s;,)]*))?(.*)$`)
 
 func parseInput(arg string) (in input, err error) {
 	name, text, _ := strings.Cut(arg, "=")

@@ -3,7 +3,6 @@ package protocol
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"fence/fencekit/recordings"
 	"fence/fencekit/sim"
 	"fence/internal/input/duration"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 	"fence/internal/usererr"
 )
@@ -117,7 +117,7 @@ func faults(text string, seed uint64) (_ []sim.Fault, spells []sim.Rule, _ error
 }
 
 // randomTime matches the start of a fault whose time is a distribution, as in at uniform(3s,4s).
-var randomTime = regexp.MustCompile(`^\s*at\s+(\w+\((?:[^()]|\([^()]*\))*\))`)
+var randomTime = lazyregexp.New(`^\s*at\s+(\w+\((?:[^()]|\([^()]*\))*\))`)
 
 // drawTime replaces a distribution that gives the time of a fault by a value drawn from it.
 func drawTime(line string, times *dist.Stream) (string, error) {

@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"regexp"
 	"slices"
+
+	"fence/internal/lazyregexp"
 )
 
 // format is a kind of JSON object that holds spans.
@@ -77,7 +79,7 @@ func head(text []byte) []byte {
 var loggerKeys = []string{"ts", "time", "@timestamp", "level", "msg"}
 
 // laterDocument finds spans below what their program printed first, or below a line that lost its beginning.
-var laterDocument = regexp.MustCompile(`\n\{\s*("Name": ?".*",\s*"SpanContext"|"resourceSpans"):`)
+var laterDocument = lazyregexp.New(`\n\{\s*("Name": ?".*",\s*"SpanContext"|"resourceSpans"):`)
 
 // Recognises reports whether a text in UTF-8 is for Read, and no log: its first JSON object, perhaps in arrays, has the members of a
 // format of traces, or spans several lines, which no line of a log does; or it has traces in a form that Read names in its error.

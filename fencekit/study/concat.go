@@ -3,7 +3,6 @@ package study
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -15,6 +14,7 @@ import (
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/experiment/sweepspec"
 	"fence/internal/input/jsonobject"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -236,7 +236,7 @@ func (t Table) withoutColumn(settings []string) []string {
 }
 
 // rowsArgument finds what the rows of a sweep are, unless they are means. Only the command records that.
-var rowsArgument = regexp.MustCompile(`(?:^fence |["-]rows[ =']+)(trials|runs|takeovers|[\d.][^ "']*)`)
+var rowsArgument = lazyregexp.New(`(?:^fence |["-]rows[ =']+)(trials|runs|takeovers|[\d.][^ "']*)`)
 
 // settings returns an object with the values that all rows of the sweep share, and that decide their results. It
 // includes the defaults that the origin omits.

@@ -2,7 +2,6 @@ package study
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,6 +13,7 @@ import (
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/experiment/sweepspec"
 	"fence/internal/input/jsonobject"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 )
 
@@ -94,7 +94,7 @@ func (t Table) withSettings(words []string) Table {
 }
 
 // writeColumns matches the measures of locks that count writes, and their summaries.
-var writeColumns = regexp.MustCompile(
+var writeColumns = lazyregexp.New(
 	`(^|_)(stale|sent|unlocked_applied|newer_overwritten|lost_updates|aborted|refused|work_destroyed)($|_)`)
 
 // noWrites returns a caveat if a shown column counts writes, and some row has no writer.

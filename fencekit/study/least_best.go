@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -13,11 +12,12 @@ import (
 	"fence/fencekit/interval"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/experiment/sweepspec"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 )
 
 // goalSyntax matches a condition such as cost=min, which a comma and a target may follow.
-var goalSyntax = regexp.MustCompile(`^\s*([^<>=]*[^<>=!\s])\s*=\s*(min|max)\s*(?:,(.+))?$`)
+var goalSyntax = lazyregexp.New(`^\s*([^<>=]*[^<>=!\s])\s*=\s*(min|max)\s*(?:,(.+))?$`)
 
 // A goal is the search for the value of a parameter at which a column is smallest or largest.
 type goal struct {

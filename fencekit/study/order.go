@@ -2,7 +2,6 @@ package study
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 
 	"gonum.org/v1/plot/plotter"
@@ -10,6 +9,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
 	"fence/internal/experiment/sweepspec"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )
@@ -148,10 +148,10 @@ func (t Table) sweptColumn(key []string) (swept string) {
 
 var (
 	// counterName matches the names of columns that number or date the rows.
-	counterName = regexp.MustCompile(`(?i)^(#|i|no|nr|row|index|idx|unnamed.*|run|trial|rep|repeat|repetition|` +
+	counterName = lazyregexp.New(`(?i)^(#|i|no|nr|row|index|idx|unnamed.*|run|trial|rep|repeat|repetition|` +
 		`iter|iteration|sample|seed|seq|time|timestamp|ts|date|(.*[_ ])?id)$`)
 	// loadName matches the names of settings that are often swept in steps of one.
-	loadName = regexp.MustCompile(`(?i)(clients|connections|concurrency|cores|nodes|replicas|servers|shards|threads|` +
+	loadName = lazyregexp.New(`(?i)(clients|connections|concurrency|cores|nodes|replicas|servers|shards|threads|` +
 		`users|workers)$`)
 )
 

@@ -3,7 +3,6 @@ package study
 import (
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/experiment/sweepspec"
+	"fence/internal/lazyregexp"
 	"fence/plots"
 )
 
@@ -99,7 +99,7 @@ func (a axis) addLabel(to *plots.Axis) {
 	}
 }
 
-var endsInUnit = regexp.MustCompile(`[(\[]([^()\[\]]*)[)\]]$`)
+var endsInUnit = lazyregexp.New(`[(\[]([^()\[\]]*)[)\]]$`)
 
 // labelled returns the label of the axis, and the divisor that converts the column's values to the label's unit, such
 // as 1000 for milliseconds shown as seconds. On a time axis, the user's label selects the unit if it ends in one, and

@@ -2,10 +2,10 @@ package episode
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 
 	"fence/fencekit/trace"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 )
 
@@ -16,7 +16,7 @@ type style struct {
 	roles           map[string]string // by the name of a node in the log
 	background      []string          // types of messages that matter only for a violation
 	note            string            // explains the first match of notation, and may refer to it as ${0}
-	notation        *regexp.Regexp
+	notation        *lazyregexp.Regexp
 	optional        string // a rule that some correct algorithms do not aim at
 	hasTransactions bool
 }
@@ -26,17 +26,17 @@ var styles = map[string]style{
 	"clocksync": {point: firstOf(trace.KindCheck)},
 	"commit":    {point: allOf(trace.KindOutcome), roles: map[string]string{"C": "coordinator"}},
 	"consensus": {point: timeout, roles: map[string]string{"C": "client"},
-		notation: regexp.MustCompile(`#(\d+)`), note: "${0} is entry ${1} of the log."},
+		notation: lazyregexp.New(`#(\d+)`), note: "${0} is entry ${1} of the log."},
 	"coordination": {point: firstOf(trace.KindAcked), roles: map[string]string{"L": "lock service", "S": "store"}},
 	"deadlock":     {point: outcomes, hasTransactions: true},
 	"election":     {point: victory, roles: map[string]string{"S": "store"}, optional: "the highest id leads"},
 	"multicast": {point: deliveries, roles: map[string]string{"S": "sequencer"},
-		notation: regexp.MustCompile(`(P\d+)\.(\d+)`), note: "${0} is message ${2} of ${1}."},
+		notation: lazyregexp.New(`(P\d+)\.(\d+)`), note: "${0} is message ${2} of ${1}."},
 	"mutex": {point: contention, roles: map[string]string{"C": "coordinator", "M": "memory"},
 		background: []string{"told"}},
 	"ordering":    {point: versions},
 	"snapshot":    {point: allOf(trace.KindSnapshot, trace.KindChannelRecorded)},
-	"termination": {point: firstOf(trace.KindAnnounce), notation: regexp.MustCompile(`\bj\d+`), note: "Jobs have names such as ${0}."},
+	"termination": {point: firstOf(trace.KindAnnounce), notation: lazyregexp.New(`\bj\d+`), note: "Jobs have names such as ${0}."},
 	"txn":         {point: outcomes, hasTransactions: true},
 	"workflow":    {point: allOf(trace.KindApplied, trace.KindLocal, trace.KindRefused)},
 }

@@ -3,7 +3,6 @@ package episode
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/action"
 	"fence/internal/label"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -133,7 +133,7 @@ func RetryNote(e trace.Event) string {
 	}
 }
 
-var word = regexp.MustCompile(`\w+`)
+var word = lazyregexp.New(`\w+`)
 
 // rename replaces the names of nodes in a text.
 func rename(text string, names map[string]string) string {

@@ -40,7 +40,7 @@ var mutants = []mutant{
 	{name: "a phrase is compared", dir: "plots", code: "var s string\nvar _ = s == \"is lost\"",
 		want: "compares with the phrase"},
 	{name: "a phrase is matched", dir: "plots", want: "compares with the phrase",
-		code: "import \"regexp\"\n\nvar _ = regexp.MustCompile(`^(is lost|arrives)`)"},
+		code: "import \"MODULE/internal/lazyregexp\"\n\nvar _ = lazyregexp.New(`^(is lost|arrives)`)"},
 	{name: "a word is compared", dir: "plots", code: "var s string\nvar _ = s == \"lost\""},
 	{name: "a phrase is trimmed after it is written", dir: "plots",
 		code: "import \"strings\"\n\nvar s string\nvar _ = strings.TrimSuffix(\"a line at \"+s, \" \")"},
@@ -53,8 +53,16 @@ var mutants = []mutant{
 	{name: "a full stop has a name", dir: "plots", want: `uses ". " as a separator`,
 		code: "import \"strings\"\n\nconst stop = \". \"\n\nvar _ = strings.Index(\"\", stop)"},
 	{name: "a full stop is matched", dir: "plots", want: `uses ". " as a separator`,
-		code: "import \"regexp\"\n\nvar _ = regexp.MustCompile(`\\.\\s+`)"},
+		code: "import \"regexp\"\n\nfunc f() { regexp.MustCompile(`\\.\\s+`) }"},
 	{name: "sentences are joined", dir: "plots", code: "import \"strings\"\n\nvar _ = strings.Join(nil, \". \")"},
+
+	// Start-up.
+	{name: "a pattern in a variable", dir: "plots", want: "compiled at start-up",
+		code: "import \"regexp\"\n\nvar _ = []any{regexp.MustCompile(`a`)}"},
+	{name: "a pattern by way of a function", dir: "plots", want: "compiled at start-up",
+		code: "import \"regexp\"\n\nfunc init() { f() }\n\nfunc f() { regexp.MustCompile(`a`) }"},
+	{name: "a pattern for later", dir: "plots",
+		code: "import \"regexp\"\n\nvar _ = func() { regexp.MustCompile(`a`) }"},
 
 	// Layers.
 	{name: "downwards", dir: "fencekit/lease", code: `import _ "MODULE/fencekit/dist"`},

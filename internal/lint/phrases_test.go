@@ -122,7 +122,7 @@ func comparedIn(node ast.Node) []ast.Expr {
 		if !ok {
 			return nil
 		}
-		if id, ok := selector.X.(*ast.Ident); ok && id.Name == "regexp" {
+		if id, ok := selector.X.(*ast.Ident); ok && (id.Name == "regexp" || id.Name == "lazyregexp") {
 			return n.Args
 		}
 		if len(n.Args) >= 2 && searchFunction.MatchString(selector.Sel.Name) {

@@ -6,8 +6,9 @@ package signature
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
+
+	"fence/internal/lazyregexp"
 )
 
 // Marker returns the text to append to a report of the given length in bytes. It is a comment in the formats md, html
@@ -24,7 +25,7 @@ func Marker(format string, length int64) string {
 	return ""
 }
 
-var marker = regexp.MustCompile(`[\r\n](?:\[|<!-- |% )fence-report (\d+)(?:\]| -->)?(?:[\r\n]|\z)`)
+var marker = lazyregexp.New(`[\r\n](?:\[|<!-- |% )fence-report (\d+)(?:\]| -->)?(?:[\r\n]|\z)`)
 
 // FindMarker searches the end of a file, whose whole size is given, for a marker. The file is intact if it ends with
 // the marker and has the recorded length. Otherwise it has been edited, or the report was pasted into it.
@@ -41,7 +42,7 @@ func FindMarker(tail []byte, size int64) (found, intact bool) {
 // version matches the name and version of any release.
 const version = `fence\s+(?:% )?\d+\.\d+\.\d+`
 
-var versionAndCommand = regexp.MustCompile(version + `.*\n(?:.*\n){0,3}?(?:% |` + "`+" + ` ?)?fence [a-z]`)
+var versionAndCommand = lazyregexp.New(version + `.*\n(?:.*\n){0,3}?(?:% |` + "`+" + ` ?)?fence [a-z]`)
 
 // HasCommand reports whether a text has a caption with the version, and a command of Fence below it. This identifies a
 // report that was printed to standard output, which has no marker.

@@ -2,11 +2,12 @@ package workload
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
+
+	"fence/internal/lazyregexp"
 )
 
-var operation = regexp.MustCompile(`^([rw])\((\w+)\)$`)
+var operation = lazyregexp.New(`^([rw])\((\w+)\)$`)
 
 // parse reads programs such as "r(x) w(y); r(y) w(x) abort". A comma counts as a blank.
 // With fewer programs than clients, the last clients do nothing.

@@ -4,13 +4,13 @@
 package captions
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"fence/fencekit/frame"
 	"fence/internal/evidence"
 	"fence/internal/experiment/rowinfo"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -84,7 +84,7 @@ func isSelection(n frame.Note) bool {
 
 // oldCounts matches the parts of a stored caption that count rows or runs, and so become wrong when the rows change.
 // Its wording is that of the releases up to 0.5.0, and is frozen.
-var oldCounts = regexp.MustCompile(
+var oldCounts = lazyregexp.New(
 	`; (?:not reached|undecided) in [\d,]+ of [\d,]+ rows?(?:, where precise is false)?` +
 		`|; left out of costs and speeds, since they hang: \d+ of \d+ runs` +
 		`|; [\d,]+ of [\d,]+ runs? (?:was|were) cut off by a limit, such as until, and (?:is|are) not measured` +

@@ -2,11 +2,11 @@ package papertable
 
 import (
 	"io"
-	"regexp"
 	"strings"
 
 	"fence/fencekit/frame"
 	"fence/internal/display"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 )
 
@@ -44,7 +44,7 @@ func (t *Table) writeTabular(w io.Writer) error {
 }
 
 // hyphen matches a hyphen that is the sign of a number.
-var hyphen = regexp.MustCompile(`(^|[\[( ])-([0-9∞])`)
+var hyphen = lazyregexp.New(`(^|[\[( ])-([0-9∞])`)
 
 // typeset returns the heading and the cells of a column as they are printed. The heading is wrapped to the width of the
 // cells, and numbers get a minus sign, or a dash if they are missing.
@@ -88,7 +88,7 @@ func Comment(texts ...string) string {
 }
 
 // jsonItem matches JSON up to and including the next comma that is outside of a string.
-var jsonItem = regexp.MustCompile(`(?:"(?:[^"\\]|\\.)*"|[^,])+,?`)
+var jsonItem = lazyregexp.New(`(?:"(?:[^"\\]|\\.)*"|[^,])+,?`)
 
 // Parameters returns a LaTeX comment with a JSON object. It breaks lines only between values, so that a search finds
 // every name and digest.

@@ -3,13 +3,13 @@ package rowinfo
 import (
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"fence/fencekit/frame"
 	"fence/internal/input/timestamp"
+	"fence/internal/lazyregexp"
 )
 
 // Times holds a column of timestamps as positions on an axis.
@@ -44,7 +44,7 @@ func TimesOf(c frame.Column) (t Times, ok bool) {
 }
 
 // unixName matches the names of columns that may hold Unix times. Size alone cannot tell them from other numbers.
-var unixName = regexp.MustCompile(`(?i)timestamp|unix|epoch|_at$|^(t|ts|time|date|datetime)(_[mun]?s)?$`)
+var unixName = lazyregexp.New(`(?i)timestamp|unix|epoch|_at$|^(t|ts|time|date|datetime)(_[mun]?s)?$`)
 
 // UnixTimes converts a numeric column of Unix times to timestamps. It reports false for any other column.
 func UnixTimes(c frame.Column) (stamps frame.Column, ok bool) {

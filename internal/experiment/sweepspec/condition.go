@@ -3,12 +3,12 @@ package sweepspec
 import (
 	"fmt"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"fence/fencekit/frame"
 	"fence/internal/input/duration"
+	"fence/internal/lazyregexp"
 )
 
 // A Condition compares a numeric column with a target, as in "work_destroyed_per_trial<=1e-3".
@@ -19,7 +19,7 @@ type Condition struct {
 	Written  string  // the target as the user wrote it
 }
 
-var conditionSyntax = regexp.MustCompile(`^(.*[^<>=!\s])\s*(<=|>=|<|>)\s*([^<>=\s][^<>=]*)$`)
+var conditionSyntax = lazyregexp.New(`^(.*[^<>=!\s])\s*(<=|>=|<|>)\s*([^<>=\s][^<>=]*)$`)
 
 // ParseCondition parses a condition on a column of f. The target of a duration needs a unit, unless the column is named
 // with its unit. The target of a percentage may have a percent sign. A target such as 1/year applies to the rate per
@@ -72,9 +72,9 @@ func ColumnOfCondition(text string) string {
 
 var (
 	// rateSuffix matches the units in which a counter has rates. Any other ending belongs to another column.
-	rateSuffix = regexp.MustCompile(`_per_(trial|write|million|hour|year)$`)
+	rateSuffix = lazyregexp.New(`_per_(trial|write|million|hour|year)$`)
 	// partOfRate matches a column that has the unit of a rate in time, such as lost_per_hour_diff.
-	partOfRate = regexp.MustCompile(`(_per_hour|_per_year)_`)
+	partOfRate = lazyregexp.New(`(_per_hour|_per_year)_`)
 )
 
 func parseRateCondition(f frame.Frame, text, operator, written string) (Condition, error) {

@@ -2,13 +2,14 @@ package sweepspec
 
 import (
 	"errors"
-	"regexp"
 	"strconv"
+
+	"fence/internal/lazyregexp"
 
 	"gonum.org/v1/plot/font"
 )
 
-var length = regexp.MustCompile(`^([0-9]+(?:\.[0-9]+)?)(in|cm|mm|pt)$`)
+var length = lazyregexp.New(`^([0-9]+(?:\.[0-9]+)?)(in|cm|mm|pt)$`)
 
 // Length reads the width or height of a picture: a number with its unit, such as 3.5in.
 func Length(text string) (font.Length, error) {

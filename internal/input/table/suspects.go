@@ -2,11 +2,11 @@ package table
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"fence/internal/input/textfile"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 )
 
@@ -199,10 +199,10 @@ func splitLine(line string, comma byte) (fields []string, open int) {
 }
 
 var (
-	timeOfDay = regexp.MustCompile(`\d:\d\d`)
-	noValue   = regexp.MustCompile(`(?i)^(|-|#?n/?a|nan|null|none)$`)
+	timeOfDay = lazyregexp.New(`\d:\d\d`)
+	noValue   = lazyregexp.New(`(?i)^(|-|#?n/?a|nan|null|none)$`)
 	// prose matches the beginning of a comment such as "# sizes" or "#sizes: 1".
-	prose = regexp.MustCompile(`^#+(\s|$)|:(\s|$)|=`)
+	prose = lazyregexp.New(`^#+(\s|$)|:(\s|$)|=`)
 )
 
 // timeSample is the number of rows that decide whether the first column holds times.

@@ -8,19 +8,19 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
 
 	"fence/internal/input/textfile"
+	"fence/internal/lazyregexp"
 	"fence/internal/textutil"
 )
 
 var (
-	tabIndent = regexp.MustCompile(`(?m)^ *\t[ \t]*[^\s#]`)
+	tabIndent = lazyregexp.New(`(?m)^ *\t[ \t]*[^\s#]`)
 	// pastedBlanks are no-break spaces where YAML needs blanks. Elsewhere they are a part of the user's text.
-	pastedBlanks = regexp.MustCompile(`(?m)^[ \x{a0}-]*(?:\w+:[ \x{a0}]+)?`)
+	pastedBlanks = lazyregexp.New(`(?m)^[ \x{a0}-]*(?:\w+:[ \x{a0}]+)?`)
 )
 
 // Read returns the top of the one document of a file of at most limit bytes. Needs is what an empty file is said to lack.

@@ -15,11 +15,11 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"time"
 
 	"fence/internal/input/infile"
+	"fence/internal/lazyregexp"
 )
 
 // Env is the variable that names another folder for the cache, or with the value off turns it off.
@@ -138,7 +138,7 @@ func (e *Entry) Store(result []byte) {
 }
 
 // ours matches entries, and what a writer that was killed has left. The folder may have other people's files.
-var ours = regexp.MustCompile(`^[0-9a-f]{64}\.kept(\.[0-9]+)?$`)
+var ours = lazyregexp.New(`^[0-9a-f]{64}\.kept(\.[0-9]+)?$`)
 
 // trim removes the files that were used longest ago, as far as they are beyond the limit.
 func trim(dir string) {

@@ -4,12 +4,12 @@ import (
 	"bufio"
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"fence/internal/display"
 	"fence/internal/experiment/papertable"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -77,7 +77,7 @@ func (s *Table) latex(w *bufio.Writer) error {
 }
 
 // prose matches a cell with two words in a row or a very long one, unlike a number with its unit or interval.
-var prose = regexp.MustCompile(`\pL\S* +\S*\pL{2}|\pL\S{24}`)
+var prose = lazyregexp.New(`\pL\S* +\S*\pL{2}|\pL\S{24}`)
 
 // rightUnlessProse is like right, but aligns columns of prose to the left, so that they can be wrapped.
 func (s *Table) rightUnlessProse() []bool {

@@ -2,12 +2,12 @@ package document
 
 import (
 	"bufio"
-	"regexp"
 	"slices"
 	"strings"
 
 	"fence/fencekit/frame"
 	"fence/internal/display"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 )
 
@@ -91,7 +91,7 @@ func (s *Table) blocks(widths []int, width int) (all [][][]int) {
 }
 
 // figured is a cell that holds a number, or nothing where a number could be.
-var figured = regexp.MustCompile(`^(?:[<>]?[-−]?[0-9][0-9,]*(?:\.[0-9]+)?(?:e[-+]?[0-9]+)?|[-–]|)$`)
+var figured = lazyregexp.New(`^(?:[<>]?[-−]?[0-9][0-9,]*(?:\.[0-9]+)?(?:e[-+]?[0-9]+)?|[-–]|)$`)
 
 // numeric says whether every cell holds a number, such as the margins that say what the rows are about.
 func numeric(cells ...string) bool {

@@ -5,13 +5,13 @@ import (
 	"html"
 	"html/template"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/lazyregexp"
 	"fence/internal/present/views"
 	"fence/internal/textutil"
 	"fence/internal/timetext"
@@ -73,7 +73,7 @@ func counted(n int64, noun string) template.HTML {
 }
 
 // numberAndUnit matches a value that must not be broken across lines.
-var numberAndUnit = regexp.MustCompile(`^([\d.]+) (s|%)$`)
+var numberAndUnit = lazyregexp.New(`^([\d.]+) (s|%)$`)
 
 // sentence formats HTML. Counts are grouped and bold, and arguments that are not HTML already are escaped.
 func sentence(format string, args ...any) template.HTML {
@@ -99,7 +99,7 @@ func plural(n int64, one, many string) string {
 	return many
 }
 
-var term = regexp.MustCompile(`(: (?:a|its) |With )(lease|token|fencing)\b`)
+var term = lazyregexp.New(`(: (?:a|its) |With )(lease|token|fencing)\b`)
 
 // emphasize returns a step of a race as HTML, with the terms that it defines in bold.
 func emphasize(step string) template.HTML {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -15,6 +14,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/digest"
 	"fence/internal/display"
+	"fence/internal/lazyregexp"
 	"fence/internal/present/document"
 	"fence/internal/sliceutil"
 )
@@ -137,7 +137,7 @@ func evidence(s *leaders.Story, c *leaders.Change, limit int) document.Prose {
 }
 
 // httpRequest matches the request that Go's HTTP client puts before the cause of an error.
-var httpRequest = regexp.MustCompile(`\b(?:Get|Put|Post|Patch) "?https?://\S+ (?:net/http: )?`)
+var httpRequest = lazyregexp.New(`\b(?:Get|Put|Post|Patch) "?https?://\S+ (?:net/http: )?`)
 
 // shorten cuts a log line to two lines of some width. Long words such as addresses go first, and then the end.
 func shorten(said string, width int) string {

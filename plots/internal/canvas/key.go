@@ -3,7 +3,6 @@ package canvas
 import (
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"fence/internal/display"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 )
 
@@ -101,7 +101,7 @@ func (k *Key) restore(s string) string {
 	})
 }
 
-var expandedLabel = regexp.MustCompile(`‹\d+›`)
+var expandedLabel = lazyregexp.New(`‹\d+›`)
 
 // List explains the labels that were drawn.
 func (k *Key) List() string {

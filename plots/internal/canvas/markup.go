@@ -1,7 +1,6 @@
 package canvas
 
 import (
-	"regexp"
 	"strings"
 
 	xfont "golang.org/x/image/font"
@@ -9,6 +8,7 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/internal/display"
+	"fence/internal/lazyregexp"
 )
 
 // joiner, placed between ^, _ or \it and the brace, turns markup into plain text. It has no glyph.
@@ -42,7 +42,7 @@ const (
 )
 
 // script matches markup.
-var script = regexp.MustCompile(`(?:[\^_]|\\it)\{([^}]*)\}`)
+var script = lazyregexp.New(`(?:[\^_]|\\it)\{([^}]*)\}`)
 
 // pieces splits a line at its markup.
 func pieces(s string) (out []piece) {

@@ -3,13 +3,13 @@ package chart
 import (
 	"cmp"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"gonum.org/v1/plot"
 
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/numfmt"
 )
@@ -44,7 +44,7 @@ func (t WholeTicks) Ticks(low, high float64) []plot.Tick {
 }
 
 // fourDigits matches a number with four whole digits, which numfmt does not group.
-var fourDigits = regexp.MustCompile(`^(−?\d)(\d{3}(?:\.\d+)?)$`)
+var fourDigits = lazyregexp.New(`^(−?\d)(\d{3}(?:\.\d+)?)$`)
 
 // groupAlike writes 8000 as 8,000 if a label of the axis has a thousands separator. It modifies the ticks.
 func groupAlike(ticks []plot.Tick) []plot.Tick {

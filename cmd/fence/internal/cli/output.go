@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -19,6 +18,7 @@ import (
 	"fence/internal/display"
 	"fence/internal/input/infile"
 	"fence/internal/input/textfile"
+	"fence/internal/lazyregexp"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 	"fence/internal/signature"
@@ -151,7 +151,7 @@ func (p printer) Write(b []byte) (int, error) {
 }
 
 // controls act on a terminal. Forms for programs, such as CSV, keep them in a file or a pipe.
-var controls = regexp.MustCompile(`[^\P{Cc}\n\t]|[\x{202a}-\x{202e}\x{2066}-\x{2069}]`)
+var controls = lazyregexp.New(`[^\P{Cc}\n\t]|[\x{202a}-\x{202e}\x{2066}-\x{2069}]`)
 
 // IsFile reports whether the result goes to a file, and not to standard output.
 func (o *Output) IsFile() bool { return o.file != "" && o.file != "-" }

@@ -11,12 +11,12 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"fence"
 	"fence/fencekit/frame"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 	"fence/internal/usererr"
 )
@@ -32,7 +32,7 @@ const (
 )
 
 // numbered matches a name that begins like those of the numbered examples.
-var numbered = regexp.MustCompile(`^\d\d(-|$)`)
+var numbered = lazyregexp.New(`^\d\d(-|$)`)
 
 // likeAnExample reports whether a name is meant for an example, and not for a new folder. A numbered name counts even
 // if no example has it, so that a misspelling gets a hint.
@@ -165,7 +165,7 @@ func addExamples(dir string) (added int, err error) {
 	return added, err
 }
 
-var linkUpwards = regexp.MustCompile(`!?\[([^][]*)\]\(((?:\.\./)+)([^)]*)\)`)
+var linkUpwards = lazyregexp.New(`!?\[([^][]*)\]\(((?:\.\./)+)([^)]*)\)`)
 
 // relinked returns a page of the manual for the folder of examples, given its path in a checkout. A link to a file that
 // only a checkout has becomes text.
