@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
@@ -62,22 +63,12 @@ func Attempt(s *lease.Schedule, p lease.Posture, client, attempt int32, about st
 		return nil, err
 	}
 	rareresult.Annotate(runs[0], about)
-	hold, timeline := lease.HoldID(client, attempt), lease.Serve(s, p.Check)
-	at := slices.IndexFunc(timeline.Grants, func(g lease.Grant) bool {
-		return g.Client == client && g.Attempt == attempt
-	})
-	if at < 0 {
+	hold := lease.HoldID(client, attempt)
+	grant, arrivals, isLate := writesOf(s, p, client, attempt, runs[0])
+	if grant == nil {
 		return nil, fmt.Errorf("attempt %s does not exist", hold)
 	}
-	var arrivals []time.Duration
-	for _, e := range runs[0].Events {
-		if (e.Kind == trace.KindApplied || e.Kind == trace.KindRefused) && strings.HasPrefix(e.First("id"), hold+".") {
-			arrivals = append(arrivals, e.At)
-		}
-	}
-	grant := timeline.Grants[at]
-	isLate := func(w lease.Write) bool { return int(w.Grant) == at && !w.Live && slices.Contains(arrivals, w.Arrive) }
-	if slices.ContainsFunc(timeline.Writes, isLate) {
+	if isLate {
 		return plots.Race{From: slices.Min(arrivals), To: slices.Max(arrivals)}.Figure(runs...)
 	}
 	lanes, err := plots.NewLanes(runs[0])
@@ -88,6 +79,42 @@ func Attempt(s *lease.Schedule, p lease.Posture, client, attempt int32, about st
 	lanes.From, lanes.To = max(1, grant.Request-margin), slices.Max(append(arrivals, grant.LetGo))+margin
 	lanes.Title = "Attempt " + hold + " sends no write that arrives after its lease"
 	return lanes.Figure()
+}
+
+// writesOf returns the grant of an attempt, or nil, and the times at which its writes arrive in the log. It reports
+// whether one of them comes after the lease.
+func writesOf(s *lease.Schedule, p lease.Posture, client, attempt int32, log *trace.Log) (grant *lease.Grant,
+	arrivals []time.Duration, isLate bool) {
+	hold, timeline := lease.HoldID(client, attempt), lease.Serve(s, p.Check)
+	at := slices.IndexFunc(timeline.Grants, func(g lease.Grant) bool {
+		return g.Client == client && g.Attempt == attempt
+	})
+	if at < 0 {
+		return nil, nil, false
+	}
+	for _, e := range log.Events {
+		if (e.Kind == trace.KindApplied || e.Kind == trace.KindRefused) && strings.HasPrefix(e.First("id"), hold+".") {
+			arrivals = append(arrivals, e.At)
+		}
+	}
+	isLate = slices.ContainsFunc(timeline.Writes, func(w lease.Write) bool {
+		return int(w.Grant) == at && !w.Live && slices.Contains(arrivals, w.Arrive)
+	})
+	return &timeline.Grants[at], arrivals, isLate
+}
+
+// WorstRace selects the race of the attempt that fence explain describes. If that has no late write, it selects none in
+// particular.
+func WorstRace(s *lease.Schedule, p lease.Posture, log *trace.Log) plots.Race {
+	client, attempt, _, err := fencekit.MostDamaging(s, p)
+	if err != nil { // no attempt ends before the horizon
+		return plots.Race{}
+	}
+	_, arrivals, isLate := writesOf(s, p, client, attempt, log)
+	if !isLate {
+		return plots.Race{}
+	}
+	return plots.Race{From: slices.Min(arrivals), To: slices.Max(arrivals)}
 }
 
 // RaceLogs returns the logs that [Race] draws.

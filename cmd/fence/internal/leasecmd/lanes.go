@@ -60,8 +60,9 @@ next to it. A picture of a whole trial is as wide as two journal columns, unless
 is split into pages, NAME-1.svg and so on.
 
 --story draws one race with annotations that explain how a write arrives after its lease has expired, and what
-fencing does to it. Without --seed or --pick, the command searches the first 1,000 seeds for the race with the most
-room for annotations. -f log or -f ndjson writes the trial's log, which fence audit reads.
+fencing does to it. It is the race that fence explain describes for the seed, unless --pick, --from or --to is given.
+Without --seed or --pick, the command searches the first 1,000 seeds for the race with the most room for annotations.
+-f log or -f ndjson writes the trial's log, which fence audit reads.
 
 ` + RareRunHelp + `
 The drawing shows the time around that event, unless --from or --to is given.`,
@@ -158,11 +159,12 @@ func (l *lanes) choose(e *fencekit.Experiment) (err error) {
 func (l *lanes) legible(e *fencekit.Experiment) error {
 	most, seed := 0.0, e.Seed
 	for range 1000 {
-		log, err := lease.Log(scheduleOf(e), e.Postures[0])
+		s := scheduleOf(e)
+		log, err := lease.Log(s, e.Postures[0])
 		if err = cmp.Or(err, l.a.Ctx.Err()); err != nil {
 			return err
 		}
-		if room := (plots.Race{}).Room(log); room > most {
+		if room := views.WorstRace(s, e.Postures[0], log).Room(log); room > most {
 			most, seed = room, e.Seed
 		}
 		e.Seed++
@@ -259,12 +261,18 @@ func (l *lanes) picture(e *fencekit.Experiment, log *trace.Log) error {
 	case l.story && l.byOrder:
 		return errors.New("--by-order cannot be given with --story, which always uses a time axis")
 	case l.story:
-		runs, err := views.RaceLogs(scheduleOf(e), e.Postures[0])
+		s := scheduleOf(e)
+		runs, err := views.RaceLogs(s, e.Postures[0])
 		if err != nil {
 			return err
 		}
 		rareresult.Annotate(runs[0], l.rare.about)
-		f, err := plots.Race{From: l.window.From, To: l.window.To, Names: l.o.Flags().LaneNames}.Figure(runs...)
+		race := plots.Race{From: l.window.From, To: l.window.To}
+		if cmdline.Given(l.cmd.Flags(), "pick", "from", "to") == nil {
+			race = views.WorstRace(s, e.Postures[0], runs[0])
+		}
+		race.Names = l.o.Flags().LaneNames
+		f, err := race.Figure(runs...)
 		return l.o.WritePictureOf(cli.FromResult(views.OriginOf(e, frame.Frame{})), f, err)
 	}
 	rareresult.Annotate(log, l.rare.about)
