@@ -8,6 +8,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/present/document"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
@@ -115,7 +116,7 @@ func drawnTrials(ctx context.Context, r *Report, e *fencekit.Experiment, _ frame
 func drawnDial(ctx context.Context, r *Report, e *fencekit.Experiment, _ frame.Frame) error {
 	many := *e
 	many.Trials = r.atMost(views.DialTrials)
-	f, err := fencekit.MarginSweep(ctx, many, fencekit.DefaultMargins())
+	f, err := fencekit.MarginSweep(ctx, many, sweepspec.ScaledMargins(fencekit.DefaultMargins(), e.Params.Lease))
 	if err != nil {
 		return err
 	}

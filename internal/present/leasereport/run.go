@@ -23,14 +23,12 @@ import (
 
 // Options say how a report is made.
 type Options struct {
-	claims.Options        // the seed, the workers and the progress are those of every table too
+	claims.Options        // the seed and the workers are those of every table too; the progress counts parts
 	Command        string // that makes the report again
 	Trials         int    // the most that a table takes; 0 is as many as it was published with
 	DPI            int    // of the figures as PNG; 0 is what plots has
 	// Inputs are the files that the parameters were read from.
 	Inputs []provenance.Input
-	// Counting, if it is set, is told what the progress counts from now on.
-	Counting func(what string)
 	// OnHorizon is passed on to the experiments; see [fencekit.Experiment].
 	OnHorizon func(fencekit.HorizonCheck)
 }
@@ -93,22 +91,25 @@ func Run(ctx context.Context, p lease.Params, opt Options) (*Report, error) {
 	if err := r.chooseEnd(ctx); err != nil {
 		return r, err
 	}
-	err := r.summary(ctx)
-	if err == nil {
-		err = r.race(ctx)
-	}
+	parts := []func(context.Context) error{r.summary, r.race}
 	for _, s := range r.sections() {
-		if err == nil && !(r.custom && s.name == "published") {
-			err = r.section(ctx, &s)
+		if !r.custom || s.name != "published" {
+			parts = append(parts, func(ctx context.Context) error { return r.section(ctx, &s) })
 		}
 	}
-	if err == nil {
-		err = r.introduce(ctx)
+	parts = append(parts, r.introduce)
+	if !r.custom {
+		parts = append(parts, r.claims)
 	}
-	if err == nil && !r.custom {
-		err = r.claims(ctx)
+	for i, part := range parts {
+		if opt.Progress != nil { // each part counts something else, so its own count is replaced
+			r.opt.Progress = func(int, int) { opt.Progress(i+1, len(parts)) }
+		}
+		if err := part(ctx); err != nil {
+			return r, err
+		}
 	}
-	return r, err
+	return r, nil
 }
 
 // chooseEnd fixes the rule for the horizon, so that all tables and pictures share it. The published parameters cut.
@@ -150,15 +151,22 @@ func (r *Report) section(ctx context.Context, s *section) error {
 	if !r.custom {
 		says = s.says(r.views[s.name])
 	}
-	if r.add(s.name, s.title, says, views.OriginOf(&e, f), f, s.show(f)); s.draw == nil {
+	onPage := rowsOnPage(s.name, f, e.Params.Lease)
+	r.add(s.name, s.title, says, views.OriginOf(&e, f), f, withCaption(s.show(onPage), onPage))
+	if s.draw == nil {
 		return nil
 	}
 	return s.draw(ctx, r, &e, f)
 }
 
-// add adds a section with its table.
-func (r *Report) add(name, title, says string, from views.Origin, f frame.Frame, t *document.Table) {
+// withCaption gives a table the caption and the caveats of the rows that it shows.
+func withCaption(t *document.Table, f frame.Frame) *document.Table {
 	t.Caption, t.Caveats = evidence.WithoutCaveats(f).Caption(), evidence.Facts(caveats.Of(f, t.Columns))
+	return t
+}
+
+// add adds a section with its table, whose data are f.
+func (r *Report) add(name, title, says string, from views.Origin, f frame.Frame, t *document.Table) {
 	r.origins = append(r.origins, madeOrigin{Table: name, Origin: from})
 	from.Caveats = evidence.Facts(caveats.Of(f, f.Columns()))
 	if r.tables = append(r.tables, table{name, from, f, *t}); len(r.tables) > 1 {
@@ -170,9 +178,6 @@ func (r *Report) add(name, title, says string, from views.Origin, f frame.Frame,
 const claimsTitle = "The claims"
 
 func (r *Report) claims(ctx context.Context) error {
-	if r.opt.Counting != nil {
-		r.opt.Counting("claims")
-	}
 	results, err := claims.Check(ctx, r.opt.Options)
 	if err != nil {
 		return err
@@ -186,7 +191,8 @@ func (r *Report) claims(ctx context.Context) error {
 		"The table shows our result from the first of the 12 repetitions.",
 		textutil.Capitalize(claims.Summary(results)))
 	t, from := views.Claims(results), views.Origin{Seed: &r.opt.Seed} // each claim has its own parameters
-	r.add("claims", claimsTitle, says, from, f.WithCaption(fmt.Sprintf("seed %d; %s", r.opt.Seed, trace.Program)), t)
+	f = f.WithCaption(fmt.Sprintf("seed %d; %s", r.opt.Seed, trace.Program))
+	r.add("claims", claimsTitle, says, from, f, withCaption(t, f))
 	r.Claims = results
 	r.Brief.Add(document.Notes(t.Notes))
 	r.Screen.Body = append(r.Screen.Body, document.Sentences(t.Notes...))

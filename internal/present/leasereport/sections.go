@@ -2,6 +2,8 @@ package leasereport
 
 import (
 	"context"
+	"math"
+	"slices"
 	"time"
 
 	"fence/fencekit"
@@ -9,8 +11,10 @@ import (
 	"fence/fencekit/lease"
 	"fence/internal/evidence"
 	"fence/internal/experiment/caveats"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
+	"fence/internal/sliceutil"
 	"fence/plots"
 )
 
@@ -95,8 +99,30 @@ func leaseMarginChart(f frame.Frame) (*plots.Figure, error) {
 	return figure, err
 }
 
+// unscaledMargins are the margins of some sections for the default lease. With another lease, the data files have them
+// beside the scaled ones, and the page has only the latter.
+var unscaledMargins = map[string][]time.Duration{
+	"margin": fencekit.DefaultMargins(),
+	"pauses": {500 * time.Millisecond, 2 * time.Second},
+	"steps":  {0, 100 * time.Millisecond, 500 * time.Millisecond},
+}
+
+// rowsOnPage returns the rows of a section's table that the page shows.
+func rowsOnPage(section string, f frame.Frame, length time.Duration) frame.Frame {
+	unscaled := unscaledMargins[section]
+	scaled := sweepspec.ScaledMargins(unscaled, length)
+	if slices.Equal(unscaled, scaled) {
+		return f
+	}
+	milliseconds := views.Of(f).Numbers("margin_ms")
+	return frame.Must(f.Take(sliceutil.Where(sliceutil.UpTo(f.Rows()), func(row int) bool {
+		margin := time.Duration(math.Round(milliseconds[row] * float64(time.Millisecond)))
+		return slices.Contains(scaled, margin) || !slices.Contains(unscaled, margin)
+	})...))
+}
+
 func margins(ctx context.Context, e fencekit.Experiment) (frame.Frame, error) {
-	return fencekit.MarginSweep(ctx, e, fencekit.DefaultMargins())
+	return fencekit.MarginSweep(ctx, e, sweepspec.DataMargins(fencekit.DefaultMargins(), e.Params.Lease))
 }
 
 // lastMarginTrials are enough to tell a rare event from one that cannot be.
@@ -111,12 +137,14 @@ func lastMargin(ctx context.Context, e fencekit.Experiment) (frame.Frame, error)
 // pauseMargins judges at no margin, at one just above gap and wire, and at wide ones.
 func pauseMargins(ctx context.Context, e fencekit.Experiment) (frame.Frame, error) {
 	above := e.Params.Gap + e.Params.WireOff.Max() + time.Millisecond
-	return fencekit.MarginSweep(ctx, e, []time.Duration{0, above, 500 * time.Millisecond, 2 * time.Second})
+	wide := sweepspec.DataMargins(unscaledMargins["pauses"], e.Params.Lease)
+	return fencekit.MarginSweep(ctx, e, sliceutil.Distinct(append([]time.Duration{0, above}, wide...)))
 }
 
 func stepMargins(ctx context.Context, e fencekit.Experiment) (frame.Frame, error) {
+	margins := sweepspec.DataMargins(unscaledMargins["steps"], e.Params.Lease)
 	return fencekit.Grid(ctx, e, fencekit.Axis{Name: "clock", Values: []string{"wall", "monotonic"}},
-		fencekit.Axis{Name: "margin", Values: []string{"0s", "100ms", "500ms"}})
+		fencekit.Axis{Name: "margin", Values: sliceutil.Map(margins, time.Duration.String)})
 }
 
 func rateErrors(ctx context.Context, e fencekit.Experiment) (frame.Frame, error) {

@@ -28,8 +28,7 @@ func isCustom(p *lease.Params) bool {
 
 // summary opens the report: what it comes to, and what was assumed.
 func (r *Report) summary(ctx context.Context) error {
-	e := r.newExperiment()
-	e.Seed, e.Workers, e.Trials = r.opt.Seed, r.opt.Workers, r.atMost(e.Trials)
+	e := r.experiment() // so that the counts are those at the top of the page
 	f, err := fencekit.Compare(ctx, e)
 	if err != nil {
 		return err
@@ -52,10 +51,11 @@ func (r *Report) summary(ctx context.Context) error {
 				"writes).", with, views.Short(hourly), views.Short(perMillion)))
 		}
 	}
-	says := strings.Join(rates, " ") + " " + otherDamage(v) + r.assumes()
+	r.Screen = screens.Of(screens.Compare, f, screens.Setup{Params: &e.Params})
+	says := fmt.Sprintf("%s This rests on %s. %s %s%s", screens.Opening(r.Screen), frame.Counted(e.Trials, "trial"),
+		strings.Join(rates, " "), otherDamage(v), r.assumes())
 	r.Page.Add(document.Section("Summary"), document.Paragraph(says), r.assumptions())
 	r.Brief = document.Of(document.Paragraph(says), views.Damage(f))
-	r.Screen = screens.Of(screens.Compare, f, screens.Setup{Params: &e.Params})
 	r.Screen.Body = append(r.Screen.Body, document.Sentences(r.assumes()))
 	return nil
 }

@@ -49,6 +49,9 @@ func (a *App) EndProgress() {
 // Megabytes is the unit of progress while logs are read.
 const Megabytes = "MB"
 
+// Parts is the unit of work whose parts take very different times, so that the time left cannot be estimated.
+const Parts = "part"
+
 // pageByPage is what a meter counts whose line says which page is drawn.
 const pageByPage = "page"
 
@@ -68,27 +71,20 @@ func (m *meter) report(done, total int) {
 		return
 	}
 	m.last = t
-	left := time.Duration(float64(spent) / float64(done) * float64(total-done))
-	count := outOf(done, total)
-	if m.what == pageByPage {
-		count = "page " + count
-	} else {
-		count += " " + m.what
+	left := time.Duration(float64(spent) / float64(done) * float64(total-done)).Round(time.Second)
+	switch count := outOf(done, total); m.what {
+	case Parts:
+		m.show(fmt.Sprintf("part %s, after %s", count, spent.Round(time.Second)))
+	case pageByPage:
+		m.show(fmt.Sprintf("page %s, %s left", count, left))
+	default:
+		m.show(fmt.Sprintf("%s %s, %s left", count, m.what, left))
 	}
-	m.show(fmt.Sprintf("%s, %s left", count, left.Round(time.Second)))
 }
 
 // outOf says how far something has come, as in "200 of 1,000".
 func outOf(done, total int) string {
 	return frame.Grouped(int64(done)) + " of " + frame.Grouped(int64(total))
-}
-
-// SetProgressUnit names what the current progress counts next.
-func (a *App) SetProgressUnit(what string) {
-	a.meter.wipe()
-	if a.meter != nil {
-		a.meter.what = what
-	}
 }
 
 // covered shows how far something came whose end is not known.

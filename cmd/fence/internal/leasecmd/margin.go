@@ -36,14 +36,15 @@ much damage a margin prevents, and how many writes it aborts. Every margin is ru
 the postures that check the lease's expiry. Each margin is compared with the first one in --margins.
 
 A picture compares three postures: no protection, the expiry check and fencing. It shows percentages of all attempted
-writes, unless --per is given. Without --trials, the command runs 20,000 trials. For CSV or JSON, it runs only 80.
+writes, unless --per is given. Without --trials, the command runs 20,000 trials. For CSV or JSON, it runs only 80,
+and has both the unscaled and the scaled default margins.
 
 ` + rareTableHelp + `
 With --sampling rare, the command finds the first margin that makes every kind of damage rarer than once a year.
 By default it tries margins of up to 80 % of the lease.`,
 		Example: `  fence margin
   fence margin --margins 0s,500ms,1s --trials 1000
-  fence margin --margins 0s..10s/2s --lease 30s
+  fence margin --lease 30s
   fence margin --postures check,check+fencing -o dial.csv
   fence margin --chosen 1s -o dial.svg
   fence margin --sampling rare --lease 5s --work 'lognormal(1s,1)' --sources steps --step 'exp(200ms)' --margins 0s,2s`,
@@ -79,7 +80,8 @@ func (d *marginFlags) add(cmd *cobra.Command) {
 	fs := cmd.Flags()
 	defaults := sliceutil.Map(fencekit.DefaultMargins(), time.Duration.String)
 	fs.StringVar(&d.list, "margins", strings.Join(defaults, ","),
-		"the margins to try: a list of `durations` and ranges, such as 0s..2s/250ms")
+		"the margins to try: a list of `durations` and ranges, such as 0s..2s/250ms. "+
+			"The default is for a lease of 3s, and scales with the lease")
 	cmdline.MarkList(fs, "margins")
 	fs.StringVar(&d.text, "chosen", "",
 		"pictures: mark this margin, a `duration` such as 500ms, and label its results")
@@ -117,14 +119,19 @@ func (d *marginFlags) refuseRarePareto(cmd *cobra.Command, _ []string) error {
 }
 
 // margins returns the margins to measure. For a picture they include the chosen one, so that its values are measured.
-// It warns if the default margins are short compared with the lease.
 func (d *marginFlags) margins(m *model, e *fencekit.Experiment) ([]time.Duration, error) {
 	list, err := durations("margins", d.list)
 	if err := errors.Join(err, d.ready(m.flags)); err != nil {
 		return nil, err
 	}
-	if isRare(e) && !m.flags.Changed("margins") {
+	switch {
+	case m.flags.Changed("margins"):
+	case isRare(e):
 		list = rareMargins(e.Params.Lease)
+	case m.out.IsData():
+		list = sweepspec.DataMargins(list, e.Params.Lease)
+	default:
+		list = sweepspec.ScaledMargins(list, e.Params.Lease)
 	}
 	if c := d.chosen; c != nil && cli.IsPicture(m.out.Format()) && !slices.Contains(list, *c) {
 		at := slices.IndexFunc(list, func(other time.Duration) bool { return other > *c })
@@ -132,12 +139,6 @@ func (d *marginFlags) margins(m *model, e *fencekit.Experiment) ([]time.Duration
 			at = len(list)
 		}
 		list = slices.Insert(list, at, *c)
-	}
-	if last := slices.Max(list); !m.flags.Changed("margins") && last < e.Params.Lease/3 {
-		step := (e.Params.Lease / 7).Truncate(time.Second)
-		m.a.Remark("the largest margin tried is %v, but the lease is %v; "+
-			"choose other margins with --margins, such as 0s..%v/%v",
-			last, e.Params.Lease, 5*step, step)
 	}
 	return list, nil
 }

@@ -87,8 +87,7 @@ func writeReport(a *cli.App, o *cli.Output, dir string, p lease.Params, opt leas
 	}
 	defer folder.Abort()
 	opt.Inputs = a.InputFiles()
-	opt.Progress = a.Progress("trials")
-	opt.Counting = a.SetProgressUnit
+	opt.Progress = a.Progress(cli.Parts)
 	r, err := leasereport.Run(a.Ctx, p, opt)
 	if a.EndProgress(); err == nil {
 		err = r.Save(a.Ctx, folder)
