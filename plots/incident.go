@@ -21,6 +21,9 @@ const (
 	mostLeads = 150 // events before the first finding: a hold may have been renewed for days
 )
 
+// closestCall marks the step of the write that came nearest to destroying work, in a log without damage.
+const closestCall = "closest call"
+
 // Incident draws one case of the story that [audit.Tell] gave for a log, under the sentence that says what went wrong. Number 0 is the
 // worst case; without cases it is the closest call, or else the start of the log. Of a long log only the time, actors, locks and objects
 // of the case are drawn. Leases are drawn by time. Other events stand in their order, because the decisive ones are often close together.
@@ -56,8 +59,11 @@ func Incident(l *trace.Log, s *audit.Story, number int) (*Figure, error) {
 		lanes.Legend = strings.TrimPrefix(lanes.Legend+"; unrelated events are left out", "; ")
 	}
 	leases := l.IsLease()
+	isClosestCall := len(c.Steps) > 0 && slices.Contains(c.Steps[0].Counters, closestCall)
 	lanes.Values = func(e trace.Event) string {
 		switch step, ok := steps[e.Seq]; {
+		case ok && isClosestCall && step.Event == s.Closest.Victim:
+			return "only " + scene.Briefly(s.Closest.Delay) + " later"
 		case ok && leases && (e.Kind == trace.KindApplied || e.Kind == trace.KindRefused) && e.First("id") != "":
 			return display.Cut(e.First("id"), scene.LongestLabel) // its arrow shows whose write it is
 		case step.Counters != nil && !leases:
@@ -87,7 +93,7 @@ func caseOf(l *trace.Log, s *audit.Story, number int) audit.Case {
 		c.Headline = fmt.Sprintf("Closest call: at %s, %s's write arrived only %s before %s's newer write.",
 			l.When(near.At), l.Events[near.Event].First("by"), scene.Briefly(near.Delay),
 			l.Events[near.Victim].First("by"))
-		c.Steps = []audit.Step{{Event: near.Event, Counters: []string{"closest call"}}, {Event: near.Victim}}
+		c.Steps = []audit.Step{{Event: near.Event, Counters: []string{closestCall}}, {Event: near.Victim}}
 	case !slices.ContainsFunc(s.Report.Verdicts, func(v audit.Verdict) bool { return v.Outcome == audit.OK }):
 		c.Headline = "The log lacks what the audit needs for a verdict."
 	}
