@@ -18,6 +18,7 @@ func TestEssayChecksFindEachFault(t *testing.T) {
 	long := func(source string, exceptions ...string) []string {
 		return checkLongCells(of(code(source)), "n", exceptions)
 	}
+	model := Cell{Type: "code", Source: "func f() {}", Metadata: map[string]any{"tags": []any{"model"}}}
 	sources := fstest.MapFS{"a.go": {Data: []byte("\tx :=  1\n\ty := 2\n\treturn x\n")}}
 	quote := func(path, lines string) []string {
 		return checkExcerpts(text("<!--source "+path+"-->\n```go\n"+lines+"\n```"), sources)
@@ -37,6 +38,7 @@ func TestEssayChecksFindEachFault(t *testing.T) {
 		"closure":        {long("f := func() {}"), "\nn: f :="},
 		"callback":       {long("g(func() {})"), ""},
 		"listed":         {long("a\nb\nc\nd", "a"), ""},
+		"model":          {checkLongCells(of(model), "n", nil), ""},
 		"stale":          {long("a", "a"), "remove"},
 		"listed twice":   {long("a\nb\nc\nd", "a", "a"), "remove"},
 		"no code":        {checkCells(text("a")), "no cell"},

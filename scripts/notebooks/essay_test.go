@@ -52,6 +52,7 @@ func TestNineInTenCellsAreShort(t *testing.T) {
 	for _, name := range essays {
 		cells = append(cells, sliceutil.Where(mustRead(t, name).Cells, isCode)...)
 	}
+	cells = slices.DeleteFunc(cells, isModel)
 	if short := sliceutil.Count(cells, isShort); 10*short < 9*len(cells) {
 		t.Errorf("%d of %d cells are short, want at least 90 %%", short, len(cells))
 	}
@@ -117,6 +118,9 @@ var (
 
 func hasControls(c Cell) bool { return isCode(c) && makesControls.MatchString(c.Source) }
 
+// isModel reports whether the reader builds a model in the cell, which exempts it from the rule of short cells.
+func isModel(c Cell) bool { return c.HasTag("model") }
+
 func isShort(c Cell) bool {
 	lines := strings.Count(strings.TrimSpace(c.Source), "\n") + 1
 	return lines <= 3 && !main.MatchString(c.Source) && !helperFunction.MatchString(c.Source)
@@ -126,7 +130,7 @@ func isShort(c Cell) bool {
 func checkLongCells(n *Notebook, name string, exceptions []string) (found []string) {
 	unused := slices.Clone(exceptions)
 	for i, c := range n.Cells {
-		if !isCode(c) || isShort(c) {
+		if !isCode(c) || isShort(c) || isModel(c) {
 			continue
 		}
 		if at := slices.Index(unused, firstLine(c)); at >= 0 {
