@@ -46,7 +46,7 @@ func (c runCaption) without(names ...string) runCaption {
 var (
 	trialSettings = []string{"posture", "lease", "margin", "failover"}
 	runSettings   = []string{"algorithm", "n", "lease", "check", "margin", "fence", "pause", "pause-every",
-		"crash-every", "fault"}
+		"crash-every", "outage-every", "failover-every", "stall", "suspend", "step", "drift", "lose", "loss", "fault"}
 )
 
 // runCaptionOf returns the caption for the header of a log, without a subject. The other settings are in the origin.
@@ -76,12 +76,20 @@ func runCaptionOf(h trace.Header) runCaption {
 	}
 	for _, name := range sliceutil.Distinct(names) {
 		c.shown = append(c.shown, sliceutil.Where(keys, func(key string) bool {
-			isOff := slices.Contains([]string{"0s", "none", "plain"}, values[key]) && key != "fence"
-			return (key == name || strings.HasSuffix(key, "."+name)) && !isOff
+			return (key == name || strings.HasSuffix(key, "."+name)) && !isOff(key, values)
 		})...)
 	}
 	c.shown = sliceutil.Distinct(c.shown)
 	return c
+}
+
+// faultCounts has the knob that switches on each fault whose period always has a value.
+var faultCounts = map[string]string{"outage-every": "outages", "failover-every": "failovers"}
+
+// isOff reports whether a setting needs no mention. The lack of a fence does.
+func isOff(name string, values map[string]string) bool {
+	value := cmp.Or(values[faultCounts[name]], values[name])
+	return name != "fence" && slices.Contains([]string{"0", "0.0", "0s", "none", "plain"}, value)
 }
 
 // settingsOf returns the settings in a header that are numbers or words. A family has its knobs in the member "set".

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"fence/fencekit/internal/leadership"
+	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 )
 
@@ -14,8 +15,9 @@ var pausedHolders = leadership.Excuse{Rule: Exclusion, Count: countOverlaps,
 	Definition: "for mutual exclusion, " + pausedHolder, Scope: exclusionScope}
 
 // exclusionScope explains why the rule can be violated while overlap_s_per_hour is 0.
-func exclusionScope(knobs map[string]string) string {
-	if knobs["check"] == "none" || knobs["on-abort"] == "stop" {
+func exclusionScope(n int, knobs map[string]string) string {
+	holdsOn := func(client nodeKnobs) bool { return client.has("check") && client.has("on-abort=continue") }
+	if !slices.ContainsFunc(clientsOf(protocol.Setting{N: n, Knobs: knobs}), holdsOn) {
 		return ""
 	}
 	return "for mutual exclusion, a client counts as a holder even after a failed check has stopped its writes"

@@ -10,7 +10,7 @@ import (
 
 // EndAtFailedChecks changes the beliefs and the races to those that lanes show. A client that aborts a write stops
 // acting as holder until it passes a check or sends a write, so one belief may become several. A check does not name
-// its lock, so the story of several locks stays as it is.
+// its lock, so the story of several locks stays as it is. So does a client whose writes arrive without a logged send.
 //
 // The audit's rule of mutual exclusion is stricter: it counts a client until its hold ends.
 func (s *Story) EndAtFailedChecks() {
@@ -38,7 +38,9 @@ type decision struct {
 func (s *Story) decisions() map[string][]decision {
 	all := map[string][]decision{}
 	for _, x := range s.Aborts {
-		all[x.Actor] = append(all[x.Actor], decision{x.At, x.Seq, false})
+		if x.ID != "" { // otherwise it is a transaction's
+			all[x.Actor] = append(all[x.Actor], decision{x.At, x.Seq, false})
+		}
 	}
 	for _, x := range s.Checks {
 		if !x.Aborted {
@@ -47,6 +49,11 @@ func (s *Story) decisions() map[string][]decision {
 	}
 	for _, x := range s.Sends {
 		all[x.Actor] = append(all[x.Actor], decision{x.At, x.Seq, true})
+	}
+	for _, x := range s.Arrivals {
+		if x.SendSeq == nothing { // the log does not show when this client goes on
+			delete(all, x.By)
+		}
 	}
 	for _, actor := range slices.Sorted(maps.Keys(all)) {
 		slices.SortFunc(all[actor], func(a, b decision) int { return cmp.Compare(a.seq, b.seq) })

@@ -41,7 +41,13 @@ func TestAFailedCheckEndsABelief(t *testing.T) {
 	if want := []Span{{70 * time.Millisecond, 80 * time.Millisecond}}; !slices.Equal(s.Races, want) {
 		t.Errorf("got the races %v, want %v", s.Races, want)
 	}
-	if s := read(events + "\n95 | svc | grant | to=a lock=M token=1 until=99"); len(s.Beliefs) != 2 {
-		t.Errorf("with two locks: got %d beliefs, want both unchanged", len(s.Beliefs))
+	for name, text := range map[string]string{
+		"two locks":               events + "\n95 | svc | grant | to=a lock=M token=1 until=99",
+		"a write without a send":  events + "\n95 | S | applied | by=a id=9 token=1",
+		"aborts of a transaction": strings.ReplaceAll(events, "abort | id=", "abort | reason="),
+	} {
+		if s := read(text); len(s.Beliefs) != 2 || s.Beliefs[0].To != 80*time.Millisecond {
+			t.Errorf("%s: got the beliefs %v, want both unchanged", name, s.Beliefs)
+		}
 	}
 }

@@ -106,8 +106,8 @@ type Excuse struct {
 	Remark string // explains such violations on a screen
 	// Definition goes with any count of the violations that includes such ones.
 	Definition string
-	// Scope says what else counts as a violation under some knobs, or returns "".
-	Scope func(knobs map[string]string) string
+	// Scope says what else counts as a violation for n clients with some knobs, or returns "".
+	Scope func(n int, knobs map[string]string) string
 }
 
 // A Step holds what happened in one step of time.
