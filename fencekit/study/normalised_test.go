@@ -156,6 +156,13 @@ func TestAppliedTotal(t *testing.T) {
 	checkRefused(t, lockSweep("lease=2s lead=4s runs=2"), name, "rows=1s")
 }
 
+func TestARunningTotalIsDrawnAtTheEndOfItsStep(t *testing.T) {
+	table := lockSweep("lease=2s lead=4s runs=2 rows=1s")
+	if _, _, alt := table.Plot("time", "applied_total").Words(); !strings.Contains(alt, "from 1 to 4") {
+		t.Errorf("want the times from 1 to 4 s: %s", alt)
+	}
+}
+
 func TestALeadOfMilliseconds(t *testing.T) {
 	table := SweepFamily(&locks.Family, "algorithm=plain", "lease=10ms", "renew=2ms", "look=1ms", "delay=50us",
 		"timeout=2ms", "start=0s", "lead=200ms", "write-every=1ms", "runs=2", "rows=100ms")

@@ -105,6 +105,9 @@ func StepEnds(f frame.Frame, column string) string {
 	return ""
 }
 
+// RunningTotal is the column whose value belongs to the end of its time step, and not to all of it.
+const RunningTotal = "applied_total"
+
 // OriginalPosture is the column that tells a chart the original names of relabelled postures.
 const OriginalPosture = "original posture"
 

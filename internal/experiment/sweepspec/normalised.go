@@ -13,6 +13,7 @@ import (
 	"fence/internal/arith"
 	"fence/internal/colname"
 	"fence/internal/evidence"
+	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 )
 
@@ -28,7 +29,7 @@ func WithNormalised(f, unfiltered frame.Frame, names ...string) (_ frame.Frame, 
 			f, err = withPerMillion(f, name, sources[0])
 		case sources != nil:
 			f, err = withRatio(f, unfiltered, name, sources)
-		case name == "applied_total":
+		case name == rowinfo.RunningTotal:
 			f, err = withAppliedTotal(f, name)
 		}
 		if err != nil {
