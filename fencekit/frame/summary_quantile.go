@@ -18,7 +18,10 @@ import (
 // p = 0.999, and so on.
 func Quantile(column string, p float64) Summary {
 	text := strconv.FormatFloat(float64(100*p), 'g', 12, 64)
-	return quantile(column, p, "p"+text, "quantile "+strconv.FormatFloat(p, 'g', -1, 64))
+	if p == 0.5 {
+		return quantile(column, p, "p50", "median")
+	}
+	return quantile(column, p, "p"+text, "p"+text)
 }
 
 // Median is the quantile of 0.5. The column is named NAME_median.

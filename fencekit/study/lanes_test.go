@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"gonum.org/v1/plot/vg"
+
 	"fence/fencekit"
 	"fence/fencekit/audit"
 	"fence/fencekit/election"
@@ -175,5 +177,12 @@ func TestAViolationThatThePictureLacksIsExplained(t *testing.T) {
 		if verdict.Outcome != audit.Violated || strings.Contains(verdict.Sentence, "failed check") != want {
 			t.Errorf("%s: got %v", check, verdict)
 		}
+	}
+}
+
+func TestLanesForAVenueFitItsColumn(t *testing.T) {
+	lanes := leaderSweep("fault=at 5s pause leader for 3s", "runs=1").Lanes(1).For("ieee")
+	if got := lanes.Figure().Width; got > 3.5*vg.Inch {
+		t.Errorf("got a width of %v in, want at most 3.5", got/vg.Inch)
 	}
 }

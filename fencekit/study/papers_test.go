@@ -254,3 +254,21 @@ func TestLabelOfALineMovesOffTheCurves(t *testing.T) {
 		t.Errorf("the label is at %v with a curve under the line, and at %v without", crowded, free)
 	}
 }
+
+func TestParametersAcrossAlgorithms(t *testing.T) {
+	table := SweepFamily(&locks.Family, "algorithm=etcd,kubernetes", "lead=1m", "runs=1").Across("algorithm")
+	row := table.Parameters().Where("parameter", "lease")
+	if got := []string{row.column("etcd").Text(0), row.column("kubernetes").Text(0)}; got[0] != "60 s" || got[1] != "15 s" {
+		t.Errorf("got the leases %q, want 60 s and 15 s", got)
+	}
+}
+
+func TestACaveatCountsManyRulesWithoutNamingThem(t *testing.T) {
+	table := SweepFamily(&locks.Family, "algorithm=etcd", "lead=3m", "runs=3",
+		"fault=at 30s pause leader for 90s,at 30s partition leader")
+	if caption := table.Bars("fault", "takeover_s").Figure().Caption; !strings.Contains(caption, "violated") ||
+		strings.Contains(caption, "no work destroyed") {
+		t.Errorf("got the caption %q", caption)
+	}
+	wantAll(t, "remarks", strings.Join(table.Select("takeover_s").Remarks(), " "), "no work destroyed")
+}

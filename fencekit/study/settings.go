@@ -23,7 +23,8 @@ import (
 
 // Parameters returns a table of the settings behind the rows, for the methods section of a paper. It has a row with the
 // label of each parameter or knob that had an effect, followed by the number of trials and the first seed. Each sweep
-// has a column with its values. A varied parameter lists the values that the table still has.
+// has a column with its values. A varied parameter lists the values that the table still has. After
+// [Table.Across], as in t.Across("algorithm").Parameters(), each value of that parameter has a column instead.
 //
 // To keep only some rows, name their labels in [Table.Where]; [Table.Relabel] changes them:
 //
@@ -31,6 +32,12 @@ import (
 func (t Table) Parameters() Table {
 	sweeps := t.origins()
 	parts := sliceutil.Map(sweeps, t.rowsOf)
+	if len(sweeps) == 1 && t.look.Across != "" {
+		parts = sliceutil.Map(sweepspec.AllTyped(t.column(t.look.Across)), func(value string) Table {
+			return t.Where(t.look.Across, value)
+		})
+		sweeps = slices.Repeat(sweeps, len(parts))
+	}
 	settings := make([][]labelledValue, len(parts))
 	differing := differingSettings(sweeps)
 	for i, part := range parts {
@@ -91,7 +98,8 @@ func (t Table) headingsOf(parts []Table) (headings []string, label string) {
 			headings = append(headings, sweepspec.AllTyped(part.column(name))...)
 		}
 		distinct := sliceutil.Distinct(append([]string{"", "parameter"}, headings...))
-		if t.column(name).Kind() == frame.String && len(headings) == len(parts) && len(distinct) == len(parts)+2 {
+		isText := t.column(name).Kind() == frame.String
+		if (isText || name == t.look.Across) && len(headings) == len(parts) && len(distinct) == len(parts)+2 {
 			return headings, rowinfo.LabelOf(t.column(name)).Words
 		}
 	}

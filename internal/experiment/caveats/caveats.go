@@ -49,10 +49,15 @@ func violations(f frame.Frame) []evidence.Caveat {
 	if evidence.OfKind(f.Notes(), evidence.Violated) == nil {
 		return nil
 	}
+	const mostRules = 2 // more would fill a caption, so the remedy lists them
+	broken := quotedRules(f)
 	var items []string
 	said := "" // the rules of the previous item
 	add := func(algorithm string, rows frame.Frame) {
 		rules, often := describeViolations(rows)
+		if len(broken) > mostRules {
+			rules = anyRule
+		}
 		if rules != said {
 			algorithm += " violated " + rules
 		}
@@ -70,8 +75,23 @@ func violations(f frame.Frame) []evidence.Caveat {
 	}
 	ofRules := sliceutil.Where(f.Notes(), func(n frame.Note) bool { return n.Value > 0 })
 	facts := append([]string{textutil.Join(items, "and")}, evidence.Texts(ofRules, evidence.Definition)...)
-	return []evidence.Caveat{{Kind: evidence.Violated, Fact: "in this experiment, " + strings.Join(facts, "; ")}}
+	caveat := evidence.Caveat{Kind: evidence.Violated, Fact: "in this experiment, " + strings.Join(facts, "; ")}
+	if len(broken) > mostRules {
+		caveat.Remedy = "the violated rules are " + textutil.Join(broken, "and")
+	}
+	return []evidence.Caveat{caveat}
 }
+
+// quotedRules returns the labels of the rules that the rows of a frame broke.
+func quotedRules(f frame.Frame) []string {
+	notes := f.Notes()
+	slices.SortStableFunc(notes, byValue)
+	return sliceutil.Map(evidence.Texts(notes, evidence.Rule), func(rule string) string {
+		return "“" + label.Rule(rule) + "”"
+	})
+}
+
+func byValue(a, b frame.Note) int { return cmp.Compare(a.Value, b.Value) }
 
 // whereViolated names the parameter values to which the violations in some rows are confined, or returns "".
 func whereViolated(rows frame.Frame) string {
@@ -95,17 +115,15 @@ func whereViolated(rows frame.Frame) string {
 	return " (only with " + textutil.Join(conditions, "and") + ")"
 }
 
+const anyRule = "a guaranteed rule"
+
 // describeViolations says which rules the rows of a frame broke, and how often.
 func describeViolations(f frame.Frame) (text, often string) {
-	byValue := func(a, b frame.Note) int { return cmp.Compare(a.Value, b.Value) }
-	notes := f.Notes()
-	slices.SortStableFunc(notes, byValue)
-	text = "a guaranteed rule"
-	if rules := evidence.Texts(notes, evidence.Rule); rules != nil {
-		quoted := sliceutil.Map(rules, func(rule string) string { return "“" + label.Rule(rule) + "”" })
-		text = "the rule " + textutil.Join(quoted, "or")
+	text = anyRule
+	if rules := quotedRules(f); len(rules) > 0 {
+		text = "the rule " + textutil.Join(rules, "or")
 	}
-	if worst := slices.MaxFunc(evidence.OfKind(notes, evidence.Violated), byValue); worst.Value > 0 {
+	if worst := slices.MaxFunc(evidence.OfKind(f.Notes(), evidence.Violated), byValue); worst.Value > 0 {
 		return text, fmt.Sprintf("in up to %.3g %% of runs", worst.Value)
 	}
 	if seed, err := f.Column("seed"); err == nil { // each row is a run
