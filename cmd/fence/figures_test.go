@@ -4,9 +4,12 @@ package main
 
 import (
 	"fmt"
+	"image"
+	"image/png"
 	"math"
 	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"slices"
 	"strconv"
@@ -73,10 +76,23 @@ func checkStoredFigure(t *testing.T, root, picture string) {
 		path := filepath.Join(root, "docs", "figures", name)
 		if *golden.Update {
 			WriteFile(t, path, ReadFile(t, name))
+		} else if filepath.Ext(name) == ".png" {
+			if !reflect.DeepEqual(decodePNG(t, name), decodePNG(t, path)) { // the compression may differ
+				t.Errorf("docs/figures/%s: has other pixels; run make figures", name)
+			}
 		} else if diff := differ(ReadFile(t, name), ReadFile(t, path)); diff != "" {
 			t.Errorf("docs/figures/%s: %s; run make figures", name, diff)
 		}
 	}
+}
+
+func decodePNG(t *testing.T, name string) image.Image {
+	t.Helper()
+	picture, err := png.Decode(strings.NewReader(ReadFile(t, name)))
+	if err != nil {
+		t.Fatalf("%s: %v", name, err)
+	}
+	return picture
 }
 
 var numerals = regexp.MustCompile(`-?[0-9]+(?:\.[0-9]+)?(?:e[+-][0-9]+)?`)

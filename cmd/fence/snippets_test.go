@@ -32,13 +32,13 @@ func (p manualPage) snippets() [][]string {
 	return found
 }
 
-var savedSVG = regexp.MustCompile(`\.Save\("([a-z-]+\.svg)"`)
+var savedPicture = regexp.MustCompile(`\.Save\("([a-z-]+\.(?:svg|png))"`)
 
 // savedFigures returns the pictures that the page shows and its snippets save.
 func (p manualPage) savedFigures() []string {
 	var names []string
 	for _, snippet := range p.snippets() {
-		for _, m := range savedSVG.FindAllStringSubmatch(snippet[2], -1) {
+		for _, m := range savedPicture.FindAllStringSubmatch(snippet[2], -1) {
 			if p.showsFigure(m[1]) {
 				names = append(names, m[1])
 			}

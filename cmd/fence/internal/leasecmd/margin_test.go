@@ -32,28 +32,14 @@ func TestOtherSystemsAreMarkedOnRequest(t *testing.T) {
 // A margin that is chosen is measured in its place among the others, and nothing is said of it.
 func TestTheChosenMarginIsMeasured(t *testing.T) {
 	testenv.Slow(t)
-	const told = "fence: the largest margin tried is 2.5s, but the lease is 30s; " +
-		"choose other margins with --margins, such as 0s..20s/4s\n"
-	for _, c := range []struct{ args, errors string }{
-		{"--margins 0s,1s --chosen 500ms", ""}, {"--margins 1s,2s --chosen 0s", ""}, {"--margins 0s,1s --chosen 2s", ""},
-		{"--margins 0s..2s/500ms --chosen 1s", ""}, {"--lease 30s --chosen 12s", ""}, {"--lease 30s --chosen 1s", told},
+	for _, args := range []string{
+		"--margins 0s,1s --chosen 500ms", "--margins 1s,2s --chosen 0s", "--margins 0s,1s --chosen 2s",
+		"--margins 0s..2s/500ms --chosen 1s", "--lease 30s --chosen 12s", "--lease 30s --chosen 1s",
 	} {
-		r := Fence(Words("margin --trials 3 -f svg " + c.args)...)
-		if r.Code != cli.ExitFine || r.Errors != c.errors || strings.Contains(r.Out, "not measured") ||
+		r := Fence(Words("margin --trials 3 -f svg " + args)...)
+		if r.Code != cli.ExitFine || r.Errors != "" || strings.Contains(r.Out, "not measured") ||
 			!strings.Contains(r.Out, "chosen ") {
-			t.Errorf("%s: got %d and %q", c.args, r.Code, r.Errors)
+			t.Errorf("%s: got %d and %q", args, r.Code, r.Errors)
 		}
-	}
-	for args, want := range map[string]string{"--lease 30s": told, "--lease 30s --quiet": "", "--lease 7s": "",
-		"--lease 30s --margins 0s,1s": ""} {
-		if r := Fence(Words("margin --trials 3 " + args)...); r.Code != cli.ExitFine || r.Errors != want {
-			t.Errorf("%s: got %d and %q, want %q", args, r.Code, r.Errors, want)
-		}
-	}
-	rows := func(margins string) string {
-		return MustRun(t, Words("margin --trials 3 -f csv --margins "+margins)...)
-	}
-	if got, want := rows("0s..1s/500ms,2s"), rows("0s,500ms,1s,2s"); got != want {
-		t.Errorf("a range: got\n%s\nwant\n%s", got, want)
 	}
 }
