@@ -49,7 +49,10 @@ func findRace(ctx context.Context, e fencekit.Experiment, matches func(late, new
 	postures ...lease.Posture) (*example, error) {
 	var found []example
 	runner := e.Runner()
-	for seed := e.Seed; seed < e.Seed+uint64(min(e.Trials, within)) && ctx.Err() == nil; seed++ {
+	for seed := e.Seed; seed < e.Seed+uint64(e.Trials) && ctx.Err() == nil; seed++ {
+		if found != nil && seed >= e.Seed+within {
+			break
+		}
 		var stored *lease.Write
 		runner.Run(seed, postures[0], func(w *lease.Write, fate lease.Fate, _ *lease.Resource) {
 			if fate != lease.IsApplied {
@@ -59,6 +62,9 @@ func findRace(ctx context.Context, e fencekit.Experiment, matches func(late, new
 				// Both the lease and the wait for the late write need some of the width.
 				wait := float64(w.Arrive-stored.Arrive) / float64(e.Params.Lease)
 				cost := 10*float64(stored.Grant-w.Grant) + math.Abs(wait-0.6)
+				if w.Remaining > 0 { // it is late because of the network, which the steps do not explain
+					cost += 100
+				}
 				found = append(found, example{seed: seed, from: w.Arrive, to: w.Arrive, cost: cost})
 			}
 			stored = w

@@ -156,7 +156,7 @@ func (r *Report) section(ctx context.Context, s *section) error {
 	if s.draw == nil {
 		return nil
 	}
-	return s.draw(ctx, r, &e, f)
+	return s.draw(ctx, r, &e, onPage)
 }
 
 // withCaption gives a table the caption and the caveats of the rows that it shows.

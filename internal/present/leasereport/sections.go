@@ -2,8 +2,6 @@ package leasereport
 
 import (
 	"context"
-	"math"
-	"slices"
 	"time"
 
 	"fence/fencekit"
@@ -82,11 +80,7 @@ func (r *Report) sections() []section {
 
 // leaseMargins runs leases and margins in every combination.
 func leaseMargins(ctx context.Context, e fencekit.Experiment) (frame.Frame, error) {
-	margins, err := fencekit.Range("margin", "0s", "2s", "250ms")
-	if err != nil {
-		return frame.Frame{}, err
-	}
-	return fencekit.Grid(ctx, e, fencekit.Axis{Name: "lease", Values: []string{"2s", "3s", "5s", "10s"}}, margins)
+	return fencekit.Grid(ctx, e, dataAxis(&e, "lease-margin", "lease"), dataAxis(&e, "lease-margin", "margin"))
 }
 
 // leaseMarginChart draws what a margin costs, by lease.
@@ -97,28 +91,6 @@ func leaseMarginChart(f frame.Frame) (*plots.Figure, error) {
 		evidence.AddToFigure(figure, evidence.Facts(caveats.Of(f, []string{chart.Value})))
 	}
 	return figure, err
-}
-
-// unscaledMargins are the margins of some sections for the default lease. With another lease, the data files have them
-// beside the scaled ones, and the page has only the latter.
-var unscaledMargins = map[string][]time.Duration{
-	"margin": fencekit.DefaultMargins(),
-	"pauses": {500 * time.Millisecond, 2 * time.Second},
-	"steps":  {0, 100 * time.Millisecond, 500 * time.Millisecond},
-}
-
-// rowsOnPage returns the rows of a section's table that the page shows.
-func rowsOnPage(section string, f frame.Frame, length time.Duration) frame.Frame {
-	unscaled := unscaledMargins[section]
-	scaled := sweepspec.ScaledMargins(unscaled, length)
-	if slices.Equal(unscaled, scaled) {
-		return f
-	}
-	milliseconds := views.Of(f).Numbers("margin_ms")
-	return frame.Must(f.Take(sliceutil.Where(sliceutil.UpTo(f.Rows()), func(row int) bool {
-		margin := time.Duration(math.Round(milliseconds[row] * float64(time.Millisecond)))
-		return slices.Contains(scaled, margin) || !slices.Contains(unscaled, margin)
-	})...))
 }
 
 func margins(ctx context.Context, e fencekit.Experiment) (frame.Frame, error) {
@@ -137,14 +109,13 @@ func lastMargin(ctx context.Context, e fencekit.Experiment) (frame.Frame, error)
 // pauseMargins judges at no margin, at one just above gap and wire, and at wide ones.
 func pauseMargins(ctx context.Context, e fencekit.Experiment) (frame.Frame, error) {
 	above := e.Params.Gap + e.Params.WireOff.Max() + time.Millisecond
-	wide := sweepspec.DataMargins(unscaledMargins["pauses"], e.Params.Lease)
+	wide := sweepspec.DataMargins(unscaled["pauses"]["margin"], e.Params.Lease)
 	return fencekit.MarginSweep(ctx, e, sliceutil.Distinct(append([]time.Duration{0, above}, wide...)))
 }
 
 func stepMargins(ctx context.Context, e fencekit.Experiment) (frame.Frame, error) {
-	margins := sweepspec.DataMargins(unscaledMargins["steps"], e.Params.Lease)
 	return fencekit.Grid(ctx, e, fencekit.Axis{Name: "clock", Values: []string{"wall", "monotonic"}},
-		fencekit.Axis{Name: "margin", Values: sliceutil.Map(margins, time.Duration.String)})
+		dataAxis(&e, "steps", "margin"))
 }
 
 func rateErrors(ctx context.Context, e fencekit.Experiment) (frame.Frame, error) {

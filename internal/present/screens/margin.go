@@ -106,12 +106,12 @@ func (t table) marginAnswer(rows []int) (answer, detail string) {
 	case t.abortsAll(narrow):
 		return "Every margin aborts every write.", smallerMargin
 	case t.with(t.damage.column, rows) == nil && t.Number("trials", 0) >= usualTrials:
-		return sentence("%s, at any margin.", t.noDamage()), cost
+		return sentence("with an expiry check, %s, at any margin.", t.noDamage()), cost
 	case !slices.ContainsFunc(rows, differs):
 		return t.tooFew("show whether a margin reduces the damage"), cost
 	case clean >= 0:
 		return sentence("a margin of %s lets no damage through in %s.", margin(sorted[clean]), t.these()),
-			sentence("it aborts %s of the writes.", aborted(sorted[clean]))
+			sentence("it aborts %s of the writes. More trials may find some damage.", aborted(sorted[clean]))
 	case t.abortsAll(wide):
 		return "Only a margin that aborts every write stops all the damage.", cost
 	case t.Number("abort_pct", wide) >= 90:

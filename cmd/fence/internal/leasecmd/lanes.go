@@ -155,7 +155,7 @@ func (l *lanes) choose(e *fencekit.Experiment) (err error) {
 	return err
 }
 
-// legible takes the seed whose race has most room for its words.
+// legible takes the seed whose race has most room for its words. It prefers a race that overwrites newer work.
 func (l *lanes) legible(e *fencekit.Experiment) error {
 	most, seed := 0.0, e.Seed
 	for range 1000 {
@@ -164,8 +164,12 @@ func (l *lanes) legible(e *fencekit.Experiment) error {
 		if err = cmp.Or(err, l.a.Ctx.Err()); err != nil {
 			return err
 		}
-		if room := views.WorstRace(s, e.Postures[0], log).Room(log); room > most {
-			most, seed = room, e.Seed
+		score := views.WorstRace(s, e.Postures[0], log).Room(log) // at most 1
+		if score > 0 && e.Runner().Trial(e.Seed)[0][lease.NewerOverwritten] > 0 {
+			score++
+		}
+		if score > most {
+			most, seed = score, e.Seed
 		}
 		e.Seed++
 	}

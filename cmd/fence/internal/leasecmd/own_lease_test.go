@@ -82,6 +82,9 @@ func TestAReportOnAnotherLease(t *testing.T) {
 	if got := marginsInCSV(t, ReadFile(t, "out/margin.csv")); got != storedFor1s {
 		t.Errorf("the data have the margins %s, want %s", got, storedFor1s)
 	}
+	if grid := ReadFile(t, "out/lease-margin.md"); !strings.Contains(grid, "667") || strings.Contains(grid, "1,750") {
+		t.Errorf("want only scaled leases and margins, got\n%s", grid)
+	}
 	top, _, _ := strings.Cut(ReadFile(t, "out/index.html"), "<details")
 	for _, posture := range []string{"unprotected", "check"} {
 		row := regexp.MustCompile(`(?m)^` + posture + ` .*`).FindString(out.String())
