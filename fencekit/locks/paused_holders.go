@@ -12,15 +12,21 @@ import (
 var pausedHolders = leadership.Excuse{Rule: Exclusion, Count: countOverlaps,
 	Remark: "note: pauses violated the rule “mutual exclusion”, as they can under any setting: " +
 		pausedHolder,
-	Definition: "for mutual exclusion, " + pausedHolder, Scope: exclusionScope}
+	Definition: "for mutual exclusion, " + pausedHolder, Context: violationContext}
 
-// exclusionScope explains why the rule can be violated while overlap_s_per_hour is 0.
-func exclusionScope(n int, knobs map[string]string) string {
-	holdsOn := func(client nodeKnobs) bool { return client.has("check") && client.has("on-abort=continue") }
-	if !slices.ContainsFunc(clientsOf(protocol.Setting{N: n, Knobs: knobs}), holdsOn) {
-		return ""
+// violationContext says that writes were unprotected, so that their damage is not blamed on the lock service. It also
+// explains why mutual exclusion can be violated while overlap_s_per_hour is 0.
+func violationContext(n int, knobs map[string]string, isExcused bool) (texts []string) {
+	clients := clientsOf(protocol.Setting{N: n, Knobs: knobs})
+	writes := func(client nodeKnobs) bool { return client.has("write-every") && client.has("writes") }
+	if knobs["fence"] == "none" && slices.ContainsFunc(clients, writes) {
+		texts = append(texts, "the store had no fence")
 	}
-	return "for mutual exclusion, a client counts as a holder even after a failed check has stopped its writes"
+	holdsOn := func(client nodeKnobs) bool { return client.has("check") && client.has("on-abort=continue") }
+	if !isExcused && slices.ContainsFunc(clients, holdsOn) {
+		texts = append(texts, "for mutual exclusion, a client counts as a holder even after a failed check")
+	}
+	return texts
 }
 
 const pausedHolder = "a paused client counts as a holder until it learns that its lease is over"

@@ -263,10 +263,10 @@ func TestParametersAcrossAlgorithms(t *testing.T) {
 	}
 }
 
-func TestACaveatCountsManyRulesWithoutNamingThem(t *testing.T) {
+func TestACaveatNamesOnlyOneOfManyRules(t *testing.T) {
 	table := SweepFamily(&locks.Family, "algorithm=etcd", "lead=3m", "runs=3",
 		"fault=at 30s pause leader for 90s,at 30s partition leader")
-	if caption := table.Bars("fault", "takeover_s").Figure().Caption; !strings.Contains(caption, "violated") ||
+	if caption := table.Bars("fault", "takeover_s").Figure().Caption; !strings.Contains(caption, "no fence") ||
 		strings.Contains(caption, "no work destroyed") {
 		t.Errorf("got the caption %q", caption)
 	}

@@ -91,6 +91,9 @@ func Caveats(f frame.Frame) (caveats []Caveat) {
 		isAlike := func(m frame.Note) bool { return m.Value == n.Value && m.Text != n.Text }
 		if n.Value != 0 && n.Kind != Horizon && slices.ContainsFunc(OfKind(notes, n.Kind), isAlike) {
 			fact.Text += ", and likewise with other values"
+			if WithScope(f, fact) != fact.Text { // the rows come too late to qualify so long a sentence
+				fact.Text = "with some settings, " + fact.Text
+			}
 		}
 		c := Caveat{Fact: WithScope(f, fact), Kind: n.Kind, Size: n.Value}
 		if remedies := OfKind(notes, remedyFor+n.Text); len(remedies) > 1 {

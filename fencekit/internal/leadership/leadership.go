@@ -106,8 +106,9 @@ type Excuse struct {
 	Remark string // explains such violations on a screen
 	// Definition goes with any count of the violations that includes such ones.
 	Definition string
-	// Scope says what else counts as a violation for n clients with some knobs, or returns "".
-	Scope func(n int, knobs map[string]string) string
+	// Context returns what a reader must know about the violations of n clients with some knobs. IsExcused says that
+	// all those of Rule are excused.
+	Context func(n int, knobs map[string]string, isExcused bool) []string
 }
 
 // A Step holds what happened in one step of time.

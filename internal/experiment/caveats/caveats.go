@@ -56,7 +56,7 @@ func violations(f frame.Frame) []evidence.Caveat {
 	add := func(algorithm string, rows frame.Frame) {
 		rules, often := describeViolations(rows)
 		if len(broken) > mostRules {
-			rules = anyRule
+			rules = "the rule " + broken[0] + " or another"
 		}
 		if rules != said {
 			algorithm += " violated " + rules
@@ -115,11 +115,9 @@ func whereViolated(rows frame.Frame) string {
 	return " (only with " + textutil.Join(conditions, "and") + ")"
 }
 
-const anyRule = "a guaranteed rule"
-
 // describeViolations says which rules the rows of a frame broke, and how often.
 func describeViolations(f frame.Frame) (text, often string) {
-	text = anyRule
+	text = "a guaranteed rule"
 	if rules := quotedRules(f); len(rules) > 0 {
 		text = "the rule " + textutil.Join(rules, "or")
 	}
