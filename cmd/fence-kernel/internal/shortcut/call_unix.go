@@ -50,7 +50,11 @@ func Record(args []string) error {
 
 var (
 	// valueFlags are the known flags of the tools whose value is the next argument.
-	valueFlags = []string{"-o", "-importcfg", "-buildid", "-p", "-trimpath", "-goversion", "-installsuffix", "-X"}
+	valueFlags = slices.Concat(fileFlags, []string{"-buildid", "-p", "-trimpath", "-goversion", "-installsuffix", "-X"})
+	// fileFlags name the temporary files of go build, so they are not repeated. Go 1.28 has the compiler write the
+	// linker's object to the file of -linkobj, and then appends it to the output. Without that flag, the compiler
+	// writes both parts to the output itself.
+	fileFlags = []string{"-o", "-importcfg", "-linkobj"}
 	// singleFlag matches the other known flags. None of them makes a tool read or write a further file.
 	singleFlag = regexp.MustCompile(`^-(complete|nolocalimports|pack|shared|race|[swlNB]|` +
 		`(lang|c|dwarf|buildmode|buildid|extld|X)=.*)$`)
@@ -68,7 +72,7 @@ func parseCall(command []string) (c call, ok bool) {
 		} else if !singleFlag.MatchString(flag) {
 			return c, false
 		}
-		if flag != "-o" && flag != "-importcfg" && !strings.HasPrefix(flag, "-buildid") {
+		if !slices.Contains(fileFlags, flag) && !strings.HasPrefix(flag, "-buildid") {
 			c.Flags = append(c.Flags, args[:n]...)
 		}
 		args = args[n:]
