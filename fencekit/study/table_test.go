@@ -169,9 +169,20 @@ func TestAPartOfASweepReplacesNoFile(t *testing.T) {
 	s, path := small(), filepath.Join(t.TempDir(), "a")
 	stopped.Store(true)
 	defer stopped.Store(false)
-	for _, save := range []func(){func() { s.Save(path + ".csv") }, func() { s.Plot("margin", "abort_pct").Save(path + ".png") }} {
-		if got := mistake(save); !strings.Contains(got, "interrupted") || frame.Must(filepath.Glob(path+"*")) != nil {
-			t.Errorf("got %q", got)
+	figure := s.Plot("margin", "abort_pct")
+	for ending, save := range map[string]func(string, ...string){".csv": s.Save, ".png": figure.Save} {
+		old, fresh := path+ending, path+"-new"+ending
+		if err := os.WriteFile(old, []byte("whole"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		got := mistake(func() { save(fresh, old) })
+		_, err := os.Stat(fresh)
+		if !strings.Contains(got, old) || err == nil || string(frame.Must(os.ReadFile(old))) != "whole" {
+			t.Errorf("%s: got %q, and the new file has the error %v", ending, got, err)
+		}
+		save(fresh)
+		if len(frame.Must(os.ReadFile(fresh))) == 0 {
+			t.Errorf("%s is empty", fresh)
 		}
 	}
 }
