@@ -69,6 +69,9 @@ func TestAFailedInstallationLeavesNothing(t *testing.T) {
 		}()
 		_, err := l.findTools(true)
 		interrupt()
+		for i := 0; i < 3000 && name == "interrupted" && leftIn(l) != ""; i++ { // a janitor removes the files
+			time.Sleep(10 * time.Millisecond)
+		}
 		time.Sleep(50 * time.Millisecond) // a process that has survived would write again
 		if err == nil || errors.Is(err, context.Canceled) != (name == "interrupted") || leftIn(l) != "" {
 			t.Errorf("%s: got %v, and the cache has %q", name, err, leftIn(l))
@@ -94,27 +97,29 @@ func TestAKilledInstallationIsNotUsed(t *testing.T) {
 	}
 }
 
-func TestAnInstallationWithoutItsPythonIsReplaced(t *testing.T) {
-	l, _ := machine(t, map[string]string{"go": newGo, "micromamba": installer})
-	folder, python := l.jupyterFolder("lab"), filepath.Join(t.TempDir(), "python3")
-	config := filepath.Join(folder, "pyvenv.cfg")
-	for _, path := range []string{python, config, filepath.Join(folder, "bin", "jupyter-lab")} {
-		write(t, path, "")
-	}
-	if err := os.Symlink(python, filepath.Join(folder, "bin", "python")); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := l.findTools(true); err != nil {
-		t.Errorf("with its Python: %v", err)
-	}
-	os.Remove(python)
-	if path, err := l.findTools(true); err == nil {
-		t.Errorf("%s was taken", path)
-	}
-	l.InstallJupyter = true
-	_, err := l.findTools(true)
-	if _, gone := os.Stat(config); err != nil || gone == nil {
-		t.Errorf("got %v; the old folder is replaced: %v", err, gone != nil)
+func TestAnInstallationThatNoLongerStartsIsReplaced(t *testing.T) {
+	for name, damage := range map[string]func(python string){
+		"Python is removed":  func(python string) { os.Remove(python) },
+		"Python is upgraded": func(python string) { write(t, python, "#!/bin/sh\necho ModuleNotFoundError; exit 1\n") },
+	} {
+		l, _ := machine(t, map[string]string{"go": newGo, "micromamba": installer})
+		folder, python := l.jupyterFolder("lab"), filepath.Join(t.TempDir(), "python3")
+		config := filepath.Join(folder, "pyvenv.cfg")
+		write(t, python, "#!/bin/sh\n")
+		write(t, config, "")
+		write(t, filepath.Join(folder, "bin", "jupyter-lab"), "#!/bin/sh\nexec '"+python+"'\n")
+		if _, err := l.findTools(true); err != nil {
+			t.Errorf("before %s: %v", name, err)
+		}
+		damage(python)
+		if path, err := l.findTools(true); err == nil {
+			t.Errorf("%s: %s was taken", name, path)
+		}
+		l.InstallJupyter = true
+		_, err := l.findTools(true)
+		if _, gone := os.Stat(config); err != nil || gone == nil {
+			t.Errorf("%s: got %v; the old folder is replaced: %v", name, err, gone != nil)
+		}
 	}
 }
 

@@ -34,13 +34,6 @@ func isComplete(folder string) bool {
 	return err != nil
 }
 
-// hasLostPython reports whether a folder is a virtual environment whose Python has been removed.
-func hasLostPython(folder string) bool {
-	_, configErr := os.Stat(filepath.Join(folder, "pyvenv.cfg"))
-	_, pythonErr := os.Stat(filepath.Join(folder, "bin", "python")) // a link to the Python that made the folder
-	return configErr == nil && errors.Is(pythonErr, os.ErrNotExist)
-}
-
 // condaInstallation returns the installation of a package from conda-forge, or nil if there is no installer for it.
 func condaInstallation(name, folder, pkg string, trial ...string) *installation {
 	for _, tool := range []string{"micromamba", "conda"} {
@@ -106,8 +99,8 @@ func (l *lab) installProgram(in *installation, find func() error) error {
 		return err
 	}
 	defer lock.Close()
-	if find() == nil {
-		return nil
+	if find() == nil || l.ctx.Err() != nil { // after an interrupt, find fails even for a good installation
+		return l.ctx.Err()
 	}
 	marker := markerOf(in.folder)
 	if err := cmp.Or(os.MkdirAll(marker, 0o777), os.RemoveAll(in.folder)); err != nil {
@@ -115,11 +108,26 @@ func (l *lab) installProgram(in *installation, find func() error) error {
 	}
 	l.say("installing %s with %s into %s", in.name, in.with, in.folder)
 	if err = l.runInstaller(in, filepath.Join(marker, "downloads")); err != nil {
-		if err := os.RemoveAll(in.folder); err != nil {
+		if err := os.Rename(in.folder, filepath.Join(marker, "failed")); err != nil && !errors.Is(err, os.ErrNotExist) {
 			return err // the marker stays
 		}
 	}
-	return cmp.Or(err, os.RemoveAll(marker))
+	return cmp.Or(err, l.discard(marker))
+}
+
+// discard removes a folder. That may take longer than an interrupted program is allowed to go on, so the
+// folder is moved aside, and a janitor finishes the removal.
+func (l *lab) discard(folder string) error {
+	trash := fmt.Sprint(folder, ".", os.Getpid())
+	j, err := janitor.Start(trash)
+	if err != nil {
+		return err
+	}
+	defer j.Lifeline.Close()
+	if err := os.Rename(folder, trash); err != nil || l.ctx.Err() != nil {
+		return err
+	}
+	return os.RemoveAll(trash)
 }
 
 // runInstaller runs the commands of an installation, whose output shows the progress. They write their other files into

@@ -129,14 +129,16 @@ func (l *lab) findJupyter() (string, error) {
 	folders := []string{l.jupyterFolder("lab"), l.jupyterFolder("notebook"),
 		filepath.Join(l.cache, "jupyter")} // earlier versions installed into the last
 	for _, kind := range []string{"lab", "notebook"} {
-		names := []string{"jupyter-" + kind}
-		for _, folder := range folders {
-			if isComplete(folder) && !hasLostPython(folder) {
-				names = append(names, filepath.Join(folder, "bin", "jupyter-"+kind))
-			}
+		if cmp.Or(l.Jupyter, kind) != kind {
+			continue
 		}
-		for _, name := range names {
-			if path, err := exec.LookPath(name); err == nil && cmp.Or(l.Jupyter, kind) == kind {
+		if path, err := exec.LookPath("jupyter-" + kind); err == nil {
+			return path, nil
+		}
+		for _, folder := range folders {
+			path := filepath.Join(folder, "bin", "jupyter-"+kind)
+			// An upgrade of the system's Python, for example, breaks a virtual environment.
+			if isComplete(folder) && command(l.ctx, path, "--version").Run() == nil {
 				return path, nil
 			}
 		}
