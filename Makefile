@@ -334,7 +334,7 @@ long-browser:
 	$(GOTEST) -tags browser -timeout 90m -v -run '^TestLong' ./scripts/notebooks
 
 # Tries the habits of IPython users one by one, and runs jupyter console, papermill, jupyter_kernel_test and the
-# released notebooks.
+# released notebooks. It also tests the build shortcut with the newest Go, which may be a release candidate.
 long-kernel:
 	scripts/needs.sh jupyter jupyter-clients
 	$(KERNEL)

@@ -15,8 +15,8 @@ var (
 	commandLine = regexp.MustCompile(`(?m)^(?://gonb:)?[!%](?:.*\\\n)*.*`)
 	// bodyStart matches the command that starts the body of main, or a script such as %%bash.
 	bodyStart = regexp.MustCompile(`(?m)^(?://gonb:)?%(?:%|main\b)`)
-	// callCommand matches the commands that run functions which earlier cells declared.
-	callCommand = regexp.MustCompile(`(?m)^(?://gonb:)?%(?:exec|test)\b`)
+	// callCommand matches the commands that run a statement, or functions which earlier cells declared.
+	callCommand = regexp.MustCompile(`(?m)^(?://gonb:)?%(?:exec|test|time|timeit|prun)\b`)
 )
 
 // runsProgram reports whether the cell runs Go code or a script, and not only single commands.

@@ -3,7 +3,9 @@
 package main
 
 import (
+	"bytes"
 	"crypto/sha256"
+	"encoding/json"
 	"fmt"
 	"go/importer"
 	"go/token"
@@ -13,7 +15,8 @@ import (
 	"os"
 	"os/exec"
 	"slices"
-	"strings"
+
+	"fence/cmd/fence-kernel/internal/cells"
 )
 
 // exportImporter returns an importer that reads the compiler's export data from Go's build cache.
@@ -22,13 +25,13 @@ func exportImporter(files *token.FileSet, exports map[string]string) types.Impor
 }
 
 // sharedImporter implements cells.Environment.Import. A cell is checked several times, but reads each package once.
-func sharedImporter(goCommand func(args ...string) *exec.Cmd, dir cellFiles) func([]string, bool) types.Importer {
+func (b builder) sharedImporter(own map[string]cells.Package) func([]string, bool) types.Importer {
 	exports := map[string]string{}
 	asked := map[string]bool{}
 	var shared types.Importer
 	return func(paths []string, fresh bool) types.Importer {
 		paths = slices.DeleteFunc(slices.Clone(paths), func(path string) bool { return asked[path] && !fresh })
-		maps.Copy(exports, findExports(goCommand, dir, paths, fresh))
+		maps.Copy(exports, findExports(b.command, b.files, paths, fresh, own))
 		for _, path := range paths {
 			asked[path] = true
 		}
@@ -39,14 +42,11 @@ func sharedImporter(goCommand func(args ...string) *exec.Cmd, dir cellFiles) fun
 	}
 }
 
-// exportFormat makes go list print a package's path, its module if that is a local folder, and its export data.
-const exportFormat = "{{.ImportPath}} {{with .Module}}{{if or .Main .Replace}}{{.Path}}{{end}}{{end}} {{.Export}}"
-
 // findExports returns the files with the export data of packages. Asking the go command takes a tenth of a second, so
 // the answers are cached for later cells, except for the user's own packages, which may be edited at any time. If fresh
-// is true, it ignores that cache.
+// is true, it ignores that cache. It adds the user's packages to own.
 func findExports(goCommand func(args ...string) *exec.Cmd, dir cellFiles, paths []string, fresh bool,
-) map[string]string {
+	own map[string]cells.Package) map[string]string {
 	exports := map[string]string{}
 	if !fresh {
 		_ = dir.readJSON(exportsFile, &exports) // the first cell finds none
@@ -58,16 +58,23 @@ func findExports(goCommand func(args ...string) *exec.Cmd, dir cellFiles, paths 
 	if len(missing) == 0 {
 		return exports
 	}
-	args := []string{"list", "-e", "-export", "-deps", "-f", exportFormat, "--"}
+	args := []string{"list", "-e", "-export", "-deps", "-json=ImportPath,Name,Dir,GoFiles,EmbedFiles,Deps,Export,Module",
+		"--"}
 	output, _ := goCommand(append(args, missing...)...).Output() // the build reports what is missing or broken
 	editable := map[string]string{}
-	for line := range strings.Lines(string(output)) {
-		path, rest, _ := strings.Cut(strings.TrimSuffix(line, "\n"), " ")
-		localModule, file, _ := strings.Cut(rest, " ")
-		if localModule == "" || localModule == module {
-			exports[path] = file
+	for listed := json.NewDecoder(bytes.NewReader(output)); ; {
+		var p struct {
+			cells.Package
+			Export string
+			Module struct{ Path, Main, Replace any }
+		}
+		if listed.Decode(&p) != nil {
+			break
+		}
+		if p.Module.Path == module || p.Module.Main == nil && p.Module.Replace == nil {
+			exports[p.ImportPath] = p.Export
 		} else {
-			editable[path] = file
+			editable[p.ImportPath], own[p.ImportPath] = p.Export, p.Package
 		}
 	}
 	_ = dir.writeJSON(exportsFile, exports) // without it the next cell asks again

@@ -124,8 +124,8 @@ func TestTheRelay(t *testing.T) {
 	outer := connection{Transport: "ipc", IP: filepath.Join(dir, "k"), Shell: 1, Stdin: 2, Control: 3, IOPub: 4, Heartbeat: 5, Key: "secret"}
 	outerFile, innerFile := filepath.Join(dir, "outer"), filepath.Join(dir, "inner")
 	must(0, os.WriteFile(outerFile, must(json.Marshal(outer)), 0o600))
-	q := &queue{files: cellFiles(dir), library: &library{files: cellFiles(dir)}}
-	must(0, startRelay(outerFile, innerFile, q, cells, func() {}))
+	q := &queue{files: cellFiles(dir), programs: cells, library: &library{files: cellFiles(dir)}}
+	must(0, startRelay(outerFile, innerFile, q, func() {}))
 	var inner connection
 	must(0, json.Unmarshal(must(os.ReadFile(innerFile)), &inner))
 	behind := func(port int) zmq4.Socket {

@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"fence/cmd/fence-kernel/internal/cells"
 )
 
 // library implements cells.Library with the go command. It is safe for concurrent use.
@@ -60,7 +62,7 @@ func (l *library) Paths() []string {
 }
 
 func (l *library) Importer(files *token.FileSet, paths []string) types.Importer {
-	return exportImporter(files, findExports(l.command, l.files, paths, false))
+	return exportImporter(files, findExports(l.command, l.files, paths, false, map[string]cells.Package{}))
 }
 
 func (l *library) Dir(path string) string {

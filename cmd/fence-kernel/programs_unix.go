@@ -8,6 +8,7 @@ import (
 	"net"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"fence/internal/notebook/cellserver"
 )
@@ -20,6 +21,8 @@ const mostPrograms = 50
 type programs struct {
 	mu  sync.Mutex
 	all []*program // the one that was used longest ago comes first
+	// newest is the name of the program that has connected during the running cell, if any.
+	newest atomic.Pointer[string]
 }
 
 // program is the program of one cell. Closing its connection ends it.
@@ -39,8 +42,9 @@ type request struct {
 
 // reply is the answer to a request.
 type reply struct {
-	Alive bool   `json:"alive"`
-	HTML  string `json:"html"`
+	Alive    bool   `json:"alive"`
+	HTML     string `json:"html"`
+	Outdated string `json:"outdated,omitempty"` // why a program that has not ended does not draw
 }
 
 func listenForPrograms(socket string) (*programs, error) {
@@ -66,6 +70,7 @@ func (ps *programs) keep(conn net.Conn) {
 		ps.all = ps.all[1:]
 	}
 	ps.mu.Unlock()
+	ps.newest.Store(&p.name)
 	p.order(cellserver.Order{Name: p.name})
 	var html string
 	for answers := json.NewDecoder(conn); answers.Decode(&html) == nil; {
@@ -113,7 +118,7 @@ func (ps *programs) answer(r request) reply {
 	defer p.turn.Unlock()
 	p.order(cellserver.Order{Step: r.Step})
 	html, alive := <-p.answers
-	return reply{alive, html}
+	return reply{Alive: alive, HTML: html}
 }
 
 // interrupt stops the drawings that are under way.

@@ -113,7 +113,7 @@ func (c *connection) withContent(m message, fields map[string]any) zmq4.Msg {
 
 // startRelay listens where Jupyter expects the kernel, and writes the connection file for GoNB. It connects q to
 // the sockets.
-func startRelay(outerFile, innerFile string, q *queue, cells *programs, interrupt func()) error {
+func startRelay(outerFile, innerFile string, q *queue, interrupt func()) error {
 	var outer connection
 	text, err := os.ReadFile(outerFile)
 	if err == nil {
@@ -140,7 +140,7 @@ func startRelay(outerFile, innerFile string, q *queue, cells *programs, interrup
 		go q.serveControl(control, interrupt)
 		go outer.forward(gonb, shell, q.takeReply)
 		go outer.forward(outer.subscribe(inner.address(inner.IOPub), gonb), iopub, q.takeOutput)
-		outer.relayShell(shell, gonb, q, cells)
+		outer.relayShell(shell, gonb, q)
 	}()
 	go func() {
 		gonb := join(zmq4.NewDealer, inner.address(inner.Stdin))
@@ -182,7 +182,7 @@ func (c *connection) subscribe(address string, gonb zmq4.Socket) zmq4.Socket {
 }
 
 // relayShell queues cells and queries, answers the requests of controls, and passes all others on to GoNB.
-func (c *connection) relayShell(shell, gonb zmq4.Socket, q *queue, cells *programs) {
+func (c *connection) relayShell(shell, gonb zmq4.Socket, q *queue) {
 	// Otherwise go get runs before each cell, and asks the network about modules that are here already.
 	c.runQuietly(gonb, "%noautoget")
 	time.AfterFunc(warmUpDelay, q.warmUp)
@@ -198,7 +198,7 @@ func (c *connection) relayShell(shell, gonb zmq4.Socket, q *queue, cells *progra
 			go func() {
 				var r request
 				_ = json.Unmarshal(m.content, &r) // what is no request names no program
-				_ = shell.Send(c.message(m.route, "fence_reply", m.header, cells.answer(r)))
+				_ = shell.Send(c.message(m.route, "fence_reply", m.header, q.answerPage(r)))
 			}()
 		case m.kind == "kernel_info_request": // JupyterLab calls a kernel "Unknown" until it has seen it run something
 			c.runQuietly(gonb, "")

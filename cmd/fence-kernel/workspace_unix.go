@@ -3,10 +3,15 @@
 package main
 
 import (
+	"debug/buildinfo"
 	"errors"
+	"fmt"
+	"go/version"
 	"io/fs"
 	"os"
 	"os/exec"
+	"path/filepath"
+	"runtime"
 	"strings"
 )
 
@@ -22,6 +27,26 @@ func (b builder) restoreWorkspace() {
 	case b.command("list", "-m", module).Run() != nil: // the user may have chosen another copy of Fence
 		_ = b.command("work", "use", source).Run()
 	}
+}
+
+// resolveFolders makes the folders that exist only beside the notebook absolute. GoNB runs !* in a folder of its own.
+func resolveFolders(folders []string) {
+	for i, folder := range folders {
+		if _, err := os.Stat(folder); err != nil && !filepath.IsAbs(folder) && !strings.HasPrefix(folder, "-") {
+			folders[i] = filepath.Join(os.Getenv("GONB_DIR"), folder)
+		}
+	}
+}
+
+// checkGoVersion returns an error if the go command is of a later release than this program, whose type checker may
+// then be unable to read compiled packages.
+func checkGoVersion(goPath string) error {
+	built, err := buildinfo.ReadFile(goPath) // it fails for a wrapper script
+	if err != nil || version.Compare(version.Lang(built.GoVersion), version.Lang(runtime.Version())) <= 0 {
+		return nil
+	}
+	return fmt.Errorf("this kernel was built with %s, but Go is now %s; run fence lab again, or fence lab "+
+		"--install-kernel if you use your own Jupyter, and restart the kernel", runtime.Version(), built.GoVersion)
 }
 
 // findGo returns the go command in a folder, or else the one on PATH, which cells then use too. A package manager may

@@ -1,7 +1,7 @@
 // The page's side of Tweak. It asks Fence's kernel for drawings, over a socket to the server of this page and with its login.
 /* exported fenceTweak */
 
-/** @typedef {{alive: boolean, html: string}} Reply */
+/** @typedef {{alive: boolean, html: string, outdated?: string}} Reply */
 /**
  * @typedef {object} Offer
  * @property {string} id
@@ -55,6 +55,9 @@ const connect = (kernel) => new Promise((opened) => {
     if (typeof event.data !== "string") return;
     const { header, parent_header: parent, content } = JSON.parse(event.data);
     if (header.msg_type === "shutdown_reply" || ["restarting", "dead"].includes(content.execution_state)) return drop();
+    if (parent.msg_type === "execute_request" && content.execution_state === "idle") {
+      document.dispatchEvent(new Event(`fence-cell-ended-${kernel}`));
+    }
     waiting.get(parent.msg_id)?.(content);
     waiting.delete(parent.msg_id);
   };
@@ -153,7 +156,8 @@ const remember = ({ kernel, id }, values) => {
 };
 
 /** @param {Reply | null} reply */
-const trouble = (reply) => reply?.alive ? "" : reply ? "These controls have ended. Run the cell again." :
+const trouble = (reply) => reply?.alive ? "" : reply ?
+  reply.outdated ?? "These controls have ended. Run the cell again." :
   "The kernel does not answer. If it was restarted, run the cell again.";
 
 /**
@@ -212,7 +216,7 @@ const operate = (offer, box) => {
   const [button, exporter, note, view] = ["reset", "exporter", "note", "view"]
     .map((part) => /** @type {HTMLElement} */ (box.querySelector(`[data-${part}]`)));
   const waiting = "Drawing … Interrupt the kernel to stop.";
-  let busy = false, moved = false, rest = 0;
+  let busy = false, moved = false, outdated = false, rest = 0;
   const draw = async (/** @type {boolean} */ resting) => {
     clearTimeout(rest);
     moved = busy;
@@ -221,6 +225,7 @@ const operate = (offer, box) => {
     const slow = setTimeout(() => (note.textContent = waiting), 700);
     const reply = await ask(offer, { step: { tweak: offer.tweak, values: controls.map(textOf), resting } });
     clearTimeout(slow);
+    outdated = Boolean(reply?.outdated);
     if (reply?.alive) {
       const drawing = document.createRange().createContextualFragment(reply.html); // unlike innerHTML, it runs scripts
       await Promise.all([...drawing.querySelectorAll("img")].map(loaded));
@@ -238,6 +243,10 @@ const operate = (offer, box) => {
     remember(offer, controls.map(textOf));
     draw(false);
   };
+  // A cell may have changed what the controls use, or have undone such a change.
+  document.addEventListener(`fence-cell-ended-${offer.kernel}`, async () => {
+    if (shared.boxes.has(offer.program) && ((await ask(offer, {}))?.outdated || outdated)) draw(false);
+  });
   const kept = remember(offer);
   if (kept) controls.forEach((c, i) => setText(c, kept[i]));
   if (kept || offer.embedded) draw(true);

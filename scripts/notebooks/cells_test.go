@@ -15,14 +15,15 @@ import (
 // session is a running kernel, behind Jupyter's own client library.
 type session struct {
 	t        testing.TB
-	pid      int // of the client
+	pid      int    // of the client
+	dir      string // of the notebook
 	requests *json.Encoder
 	answers  *json.Decoder
 }
 
 type answer struct {
-	Kind, Text string
-	Content    map[string]any
+	Kind, Text, HTML string
+	Content          map[string]any
 }
 
 // jupyterPython returns the interpreter of the jupyter command, which has jupyter_client.
@@ -59,7 +60,7 @@ func startKernel(t testing.TB, jupyterPath, name string) *session {
 			t.Errorf("the client ends with %v, and says\n%s", err, &log)
 		}
 	})
-	return &session{t, cmd.Process.Pid, json.NewEncoder(in), json.NewDecoder(out)}
+	return &session{t, cmd.Process.Pid, cmd.Dir, json.NewEncoder(in), json.NewDecoder(out)}
 }
 
 func (s *session) ask(control bool, kind string, content map[string]any) (a answer) {

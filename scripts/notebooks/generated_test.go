@@ -4,11 +4,13 @@ package notebooks
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -166,6 +168,100 @@ func compareWithOneProgram(t *testing.T, from, to uint64) {
 				t.Fatalf("seed %d:\n%s\nshows\n%s\nwant\n%s", seed, strings.Join(cells[:i+1], "---\n"), got, want)
 			}
 		}
+	}
+}
+
+// controlled are the expressions that generated controls draw, each with the names of [edits] and [controlEdits] that
+// it uses, directly or not.
+var controlled = []struct{ expression, uses string }{
+	{"size", "size"},
+	{"rule(3)", "rule size"},
+	{"total()", "rule size"},
+	{"scaled()", "scale scaled size"},
+	{"stored()", "offset"},
+	{"*alias", "offset"},
+	{"weights[`a`] + weights[`b`]", "weights"},
+	{"fmt.Sprint(grade(2))", "grade"},
+	{"lib.Limit()", "lib"},
+	{"1", ""},
+}
+
+const controlledDeclarations = "import `lib`\n" + editedInCells + `func total() int { return rule(size) }
+type grade int
+offset, weights, unused := 1, map[string]int{"a": 1, "b": 2, "c": 3}, 0
+alias := &offset
+stored := func() int { return offset }
+`
+
+// controlEdits are further edits, by the name that they change.
+var controlEdits = map[string][]string{
+	"offset":  {"offset = #", "*alias += #"},
+	"weights": {"weights[`a`] = #", "weights = map[string]int{`b`: #}"},
+	"grade":   {"func (g grade) String() string { return `#` }"},
+	"lib":     {"!echo 'package deep; const N = #' > lib/deep/code.go"},
+	"nothing": {"unused = #", "func other() int { return # }", "fmt.Sprint(offset, weights, total(), lib.Limit())"},
+}
+
+// randomEdit returns the cells of an edit, and the name that it changes.
+func randomEdit(r *rand.Rand) (cells []string, name string) {
+	if r.IntN(2) == 0 {
+		cells = edits[r.IntN(len(edits))].cells
+		return cells, regexp.MustCompile(`size|rule|scale`).FindString(cells[0])
+	}
+	name = slices.Sorted(maps.Keys(controlEdits))[r.IntN(len(controlEdits))]
+	return []string{controlEdits[name][r.IntN(len(controlEdits[name]))]}, name
+}
+
+// compareControlsWithCells makes random edits while controls are live. A control must draw what a new cell computes, or
+// else have stopped because of a name that it uses.
+func compareControlsWithCells(t *testing.T, seed uint64, rounds int) {
+	s := startSession(t)
+	s.writePackage("lib", `import "lib/deep"; func Limit() int { return deep.N }`)
+	s.writePackage("lib/deep", "const N = 1")
+	s.run(cellCase{code: controlledDeclarations})
+	var controls []control
+	var expressions []string
+	for _, c := range controlled {
+		controls = append(controls, s.showControl(drawing(c.expression)))
+		expressions = append(expressions, c.expression)
+	}
+	r := rand.New(rand.NewPCG(seed, 1))
+	stops := 0
+	for range rounds {
+		cells, name := randomEdit(r)
+		digit := fmt.Sprint(r.IntN(10))
+		for _, code := range cells {
+			s.run(cellCase{code: strings.ReplaceAll(code, "#", digit)})
+		}
+		code := "fmt.Println(" + strings.Join(expressions, ", ") + ")"
+		want := strings.Fields(s.ask(false, "execute_request", map[string]any{"code": code}).Text)
+		for i, c := range controlled {
+			drawn, reason := s.move(controls[i])
+			if reason != "" && slices.Contains(strings.Fields(c.uses), name) {
+				stops++
+				controls[i] = s.showControl(drawing(c.expression))
+				drawn, reason = s.move(controls[i])
+			}
+			if drawn != want[i] {
+				t.Fatalf("seed %d: after %q with %s, the control of %s draws %q, want %q; %s",
+					seed, cells, digit, c.expression, drawn, want[i], reason)
+			}
+		}
+	}
+	if stops == 0 {
+		t.Errorf("seed %d: no control has stopped", seed)
+	}
+}
+
+func TestControlsEqualNewCells(t *testing.T) {
+	t.Parallel()
+	compareControlsWithCells(t, 0, 14)
+}
+
+func TestLongControlsEqualNewCells(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(4) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) { compareControlsWithCells(t, seed+1, 50) })
 	}
 }
 

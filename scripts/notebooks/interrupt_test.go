@@ -3,6 +3,7 @@
 package notebooks
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -103,8 +104,7 @@ func (s *server) sweepIsInterrupted(t *testing.T) {
 	p.until(`/trials: [1-9]/.test(said(%d))`, first)
 	p.interrupt()
 	p.says(first, "Stopped:")
-	p.says(second, "next cell, seed 1.")
-	p.until(`idle()`)
+	p.skips(second, "next cell, seed 1.")
 	p.photograph("sweep-interrupted")
 	text := ""
 	for _, o := range p.stored().Cells[first].Outputs {
@@ -186,9 +186,20 @@ func (s *server) nextWaitsForInterrupt(t *testing.T) {
 	p.interrupt()
 	p.says(first, "ended at 56.")
 	p.until(`!slider(%d)`, first)
-	p.says(second, "next cell")
-	p.until(`idle()`)
+	p.skips(second, "next cell")
 	p.stored()
+}
+
+// skips checks that a cell that was queued at an interrupt has not run, and that it then can.
+func (p *page) skips(cell int, output string) {
+	p.Helper()
+	p.until(`ran(%d) && idle()`, cell)
+	if said := ask[string](p, fmt.Sprintf(`said(%d)`, cell)); said != "" {
+		p.Errorf("the cell after an interrupted one shows %q", said)
+	}
+	p.run(cell)
+	p.says(cell, output)
+	p.until(`idle()`)
 }
 
 // pageIsLoadedAnew loads the page under an open slider. Its controls cannot come back; an interrupt ends the cell, and
@@ -268,9 +279,8 @@ nb.Say("ended at %d.", v.Int("a"))`, next)
 	p.do(`move(%d, 100)`, first) // a hundred million trials
 	time.Sleep(300 * time.Millisecond)
 	p.interrupt() // after five seconds the kernel would kill it, and say so
-	p.says(second, "next cell")
-	p.says(first, "stands at 2.") // the last whole drawing
 	p.says(first, "ended at 2.")
-	p.until(`idle()`)
+	p.says(first, "stands at 2.") // the last whole drawing
+	p.skips(second, "next cell")
 	p.stored()
 }

@@ -3,13 +3,19 @@
 package notebooks
 
 import (
+	"cmp"
+	"encoding/json"
 	"fmt"
+	"go/version"
 	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
+	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 )
 
@@ -26,8 +32,11 @@ func wayOf(folder string) string {
 
 func TestEditedCellsTakeTheShortcut(t *testing.T) {
 	t.Parallel()
-	s := startSession(t)
-	folder := s.kernelFolder()
+	startSession(t).takesTheShortcut()
+}
+
+func (s *session) takesTheShortcut() {
+	t, folder := s.t, s.kernelFolder()
 	s.run(cellCase{code: "t := study.Sweep(`margin=0s,1s`, `trials=10`)"}, cellCase{code: "t"})
 	for _, c := range []struct{ code, shows, way string }{
 		{"t.Plot(`margin`, `abort_pct`).Title(`One`)", "One", "replayed"},
@@ -104,8 +113,9 @@ func TestRandomEditsEqualAPlainBuild(t *testing.T) {
 	}
 }
 
-// Go 1.27 has generic methods. The go command downloads that toolchain.
-func TestLongAGenericMethodBesideAStatement(t *testing.T) {
+// startWithToolchain starts a kernel that has been built with a release of Go, which the go command downloads. That
+// release is the toolchain for the rest of the test.
+func startWithToolchain(t *testing.T, toolchain string) *session {
 	dir := t.TempDir()
 	fence := filepath.Join(dir, "fence")
 	if said, err := exec.Command("go", "build", "-o", fence, checkout+"/cmd/fence").CombinedOutput(); err != nil {
@@ -115,7 +125,7 @@ func TestLongAGenericMethodBesideAStatement(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Setenv("GOTOOLCHAIN", "go1.27.1")
+	t.Setenv("GOTOOLCHAIN", toolchain)
 	t.Setenv("GOCACHE", strings.TrimSpace(string(goCache)))
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	setup := exec.Command(fence, "lab", "--setup-only", "--no-completion")
@@ -125,7 +135,62 @@ func TestLongAGenericMethodBesideAStatement(t *testing.T) {
 	if err != nil || !found {
 		t.Fatalf("%v\n%s", err, said)
 	}
-	s := startKernel(t, home, "fence")
+	return startKernel(t, home, "fence")
+}
+
+// newestGo returns the newest release or release candidate of Go, such as go1.28rc1.
+func newestGo(t *testing.T) string {
+	list := exec.Command("go", "list", "-m", "-versions", "-f", "{{range .Versions}}go{{.}} {{end}}", "go")
+	list.Dir, list.Stderr = t.TempDir(), os.Stderr
+	output, err := list.Output()
+	if err != nil || len(strings.Fields(string(output))) == 0 {
+		t.Fatalf("cannot list the releases of Go: %v", err)
+	}
+	newest := slices.MaxFunc(strings.Fields(string(output)), version.Compare)
+	t.Log("the newest Go is", newest)
+	return newest
+}
+
+func TestLongTheShortcutWorksWithTheNewestGo(t *testing.T) {
+	newest := newestGo(t)
+	s := startWithToolchain(t, newest)
+	s.run(cellCase{code: "runtime.Version()", shows: newest})
+	s.takesTheShortcut()
+	unit := exec.Command("go", "test", "-vet=off", "-count=1", checkout+"/cmd/fence-kernel/internal/shortcut")
+	unit.Env = append(os.Environ(), "FENCE_SLOW=1")
+	if said, err := unit.CombinedOutput(); err != nil {
+		t.Errorf("with %s: %v\n%s", newest, err, said)
+	}
+}
+
+// The checkout's kernel is given the newest Go, which matters unless it is only a minor revision.
+func TestLongAnUpgradeOfGoIsExplained(t *testing.T) {
+	var spec map[string]any
+	text, err := os.ReadFile(checkoutKernel + "/kernels/fence/kernel.json")
+	if err := cmp.Or(err, json.Unmarshal(text, &spec)); err != nil {
+		t.Fatal(err)
+	}
+	newest := newestGo(t)
+	env := exec.Command("go", "env", "GOROOT")
+	env.Env = append(os.Environ(), "GOTOOLCHAIN="+newest)
+	root, err := env.Output()
+	argv := spec["argv"].([]any)
+	argv[slices.Index(argv, "-go")+1] = filepath.Join(strings.TrimSpace(string(root)), "bin")
+	text, _ = json.Marshal(spec) // it has been decoded from JSON
+	home := t.TempDir()
+	if err := cmp.Or(err, os.CopyFS(home, fstest.MapFS{"kernels/fence/kernel.json": {Data: text}})); err != nil {
+		t.Fatal(err)
+	}
+	want := cellCase{code: "1 + 1", fails: true, shows: "Go is now " + newest + "; run fence lab again"}
+	if version.Lang(newest) == version.Lang(runtime.Version()) {
+		want = cellCase{code: "1 + 1", shows: "2"}
+	}
+	startKernel(t, home, "fence").run(want)
+}
+
+// Go 1.27 has generic methods.
+func TestLongAGenericMethodBesideAStatement(t *testing.T) {
+	s := startWithToolchain(t, "go1.27.1")
 	folder := s.kernelFolder()
 	s.run([]cellCase{
 		{code: "type box struct{ n int }\nfunc (b box) Map[T any](f func(int) T) T { return f(b.n) }\n" +

@@ -23,6 +23,7 @@ func TestBrowserTweak(t *testing.T) {
 			s := newServer(t, f, "/user/ann/")
 			t.Run("Run All and then a drag", s.marginFollowsTheMouse)
 			t.Run("controls go on", s.controlsGoOn)
+			t.Run("outdated controls stop", s.outdatedControlsStop)
 			t.Run("programs end", s.programsEnd)
 			t.Run("Run All stops at a failure", s.runAllStops)
 		})
@@ -168,6 +169,40 @@ func (s *server) controlsGoOn(t *testing.T) {
 	p.says(second, "Run the cell again.")
 	p.ended(p.notes("before")[0])
 	p.follows(first, 6, "c stands at 6.")
+}
+
+// outdatedControlsStop changes a variable that only the first of two controls uses, and later undoes that change.
+func (s *server) outdatedControlsStop(t *testing.T) {
+	t.Parallel()
+	const control = `nb.Tweak(func(in nb.Values) []any {
+		t := study.Sweep("trials=5", "margin=0s,1s")
+		return []any{t.Plot("margin", "aborted"), fmt.Sprint(%s, " at ", in.Int("a"))}
+	}, nb.Slider("a", 0, 9, 1, 0))`
+	const stale, unaffected, edit = 1, 2, 3
+	s.put(t, "outdated", "term, other := `3s`, `7s`", fmt.Sprintf(control, "term"), fmt.Sprintf(control, "other"),
+		"term = `10s`", "term = `3s`")
+	p := s.open(t, "outdated")
+	p.run(0, stale, unaffected)
+	p.follows(stale, 1, "3s at 1")
+	p.follows(unaffected, 1, "7s at 1")
+	p.run(edit)
+	p.await(`show(%d)`, stale)
+	p.says(stale, "term has changed. Run their cell, [2], again.") // before anything is moved
+	p.do(`move(%d, 2)`, stale)
+	p.do(`press(%d, "export")`, stale)
+	p.says(stale, "term has changed")
+	p.photograph("outdated-" + s.name)
+	p.follows(unaffected, 2, "7s at 2")
+	exported, _ := filepath.Glob(filepath.Join(s.dir, "figures", "*a-2*"))
+	if said := ask[string](p, `said(1)`); strings.Contains(said, "3s at 2") || exported != nil {
+		t.Errorf("the outdated control shows %q, and has exported %q", said, exported)
+	}
+	p.run(edit + 1)
+	p.await(`show(%d)`, stale)
+	p.says(stale, "3s at 2")
+	p.run(edit, stale)
+	p.says(stale, "10s at 0")
+	p.follows(stale, 3, "10s at 3")
 }
 
 // runAllStops has a cell that fails on purpose, as in a released notebook, and then one that fails by mistake.

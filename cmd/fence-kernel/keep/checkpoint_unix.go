@@ -4,6 +4,7 @@ package keep
 
 import (
 	"cmp"
+	"hash/crc32"
 	"io"
 	"maps"
 	"os"
@@ -70,6 +71,7 @@ func checkpoint(changed []*variable, mode codec.Mode) {
 		if v.columns != nil {
 			v.entry.Columns = v.columns(v.value.UnsafePointer())
 		}
+		v.entry.Version = v.version(mode)
 		v.recipe = v.entry.Recipe
 		index().Entries[v.id] = v.entry
 	}
@@ -82,6 +84,18 @@ func checkpoint(changed []*variable, mode codec.Mode) {
 	hasVariation.Store(false)
 	hasEffectInFunc.Store(false)
 	hasUnregistered.Store(false)
+}
+
+// version returns [store.Entry.Version]. A digest takes time, so only the last checkpoint computes one, and not for a
+// large value. The file's checksum serves instead, although it also depends on the order of maps.
+func (v *scanned) version(mode codec.Mode) uint64 {
+	switch file := v.entry.File; {
+	case v.Obstacle != "" || file == nil: // the closures of libraries all have the same digest
+		return v.entry.Digest + uint64(v.entry.Cell)
+	case file.Size >= largeFile || !mode.Final:
+		return uint64(file.Sum)
+	}
+	return registry().Digest(v.value)
 }
 
 // groupsOf partitions variables, so that no two groups share memory.
@@ -167,10 +181,11 @@ func writeFile(ids []string, graphs []*codec.Graph, mode codec.Mode) *store.File
 		storeErr = cmp.Or(storeErr, err)
 		return nil
 	}
-	needs, writeErr := registry().Write(f, graphs, mode)
+	sum := crc32.NewIEEE()
+	needs, writeErr := registry().Write(io.MultiWriter(f, sum), graphs, mode)
 	size, seekErr := f.Seek(0, io.SeekCurrent)
 	storeErr = cmp.Or(storeErr, writeErr, seekErr, f.Close())
-	return &store.File{Name: filepath.Base(f.Name()), Size: size, IDs: ids, Needs: needs}
+	return &store.File{Name: filepath.Base(f.Name()), Size: size, Sum: sum.Sum32(), IDs: ids, Needs: needs}
 }
 
 // assignRecipe decides how later cells get a group of which some variables cannot be stored.
@@ -253,7 +268,7 @@ func inputsOf(group []*scanned) map[string]store.Entry {
 }
 
 func (s *step) recipe(inputs map[string]store.Entry) *store.Recipe {
-	recipe := &store.Recipe{Inputs: inputs, Dir: s.dir}
+	recipe := &store.Recipe{Inputs: inputs, Dir: s.dir, Packages: packageVersions()}
 	for _, statement := range s.statements {
 		recipe.Place = cmp.Or(recipe.Place, placeOf(statement))
 		if statement.Code != "" {

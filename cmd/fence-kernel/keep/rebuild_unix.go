@@ -109,6 +109,14 @@ func adopt(recipe *store.Recipe, values map[string]reflect.Value, err error) {
 
 // rebuild runs a recipe, and returns the values of those entries that have it.
 func rebuild(recipe *store.Recipe, entries map[string]store.Entry) (map[string]reflect.Value, error) {
+	mu.Lock()
+	packages := packageVersions()
+	mu.Unlock()
+	for name, version := range recipe.Packages {
+		if cmp.Or(packages[name], version) != version { // the old code is gone, and the new one may have side effects
+			return nil, errors.New(name + " has changed")
+		}
+	}
 	inputs, err := loadInputs(recipe.Inputs)
 	if err != nil {
 		return nil, err

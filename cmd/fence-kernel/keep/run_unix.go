@@ -34,6 +34,7 @@ type Program struct {
 	Settings   []Setting
 	Effects    map[string]string // the side effect that a function, a global or a type may have
 	Versions   map[string]uint64 // of the notebook's declarations; the name of a type follows codec.TypePrefix
+	Packages   map[string]uint64 // the same for the user's packages that the cell may use, by their names in messages
 	Renumbered map[string]int    // see [codec.Registry.Revisions]
 	Signals    bool              // the cell imports os/signal, so it may handle interrupts itself
 }
@@ -204,6 +205,9 @@ func Outdated(message string) error {
 
 // Warn prints a line on standard error.
 func Warn(text string) { fmt.Fprintln(os.Stderr, text) }
+
+// PrintTime prints how long the cell's statements have taken.
+func PrintTime(start time.Time) { fmt.Println("Wall time of one run of this cell:", time.Since(start)) }
 
 // Show makes the kernel show a value as text, after the cell's other output.
 func Show(value any) {

@@ -31,6 +31,7 @@ func targetOf(s Setting) (pointer reflect.Value) {
 
 var (
 	settingDigests = map[string]uint64{} // before the first statement, by ID
+	initialDigests = map[string]uint64{} // the same, before the stored values were applied
 	flagsGiven     int
 )
 
@@ -43,6 +44,7 @@ func restoreSettings() {
 	for _, s := range program.Settings { // all of them first, since they may share a file
 		if target := targetOf(s); target.IsValid() {
 			declare(s.ID, s.Name, target.Interface())
+			initialDigests[s.ID] = registry().Digest(target)
 		}
 	}
 	for _, s := range program.Settings {
@@ -58,6 +60,21 @@ func restoreSettings() {
 		}
 		settingDigests[s.ID] = registry().Digest(target)
 	}
+}
+
+// packageVersions returns the versions of the user's packages. They include the changes that cells have made to the
+// variables of any package, since the code may read these. The caller holds mu.
+func packageVersions() map[string]uint64 {
+	versions := maps.Clone(program.Packages)
+	for name := range versions {
+		for _, s := range program.Settings {
+			initial, ok := initialDigests[s.ID]
+			if target := targetOf(s); ok && target.IsValid() && strings.Contains(s.Name, ".") {
+				versions[name] += registry().Digest(target) - initial
+			}
+		}
+	}
+	return versions
 }
 
 // collectSettings gives the variables of the changed settings their values. The caller holds mu.

@@ -3,6 +3,7 @@
 package keep
 
 import (
+	"cmp"
 	"maps"
 	"reflect"
 	"slices"
@@ -53,6 +54,7 @@ func watch(functions any, run func()) cellhooks.Versions {
 			}
 			versions[name], _ = versionOf(name, functions)
 		}
+		maps.Copy(versions, packageVersions()) // their functions do not report their calls
 	}()
 	run()
 	return versions
@@ -95,7 +97,7 @@ func versionOf(name string, functions any) (version uint64, ok bool) {
 			return registry().Digest(targetOf(s)), true
 		}
 	}
-	if version, ok := program.Versions[name]; ok {
+	if version := cmp.Or(program.Versions[name], packageVersions()[name]); version != 0 {
 		return version, true
 	}
 	// The name may have got another meaning, as when a constant has become a variable.

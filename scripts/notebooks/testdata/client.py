@@ -1,31 +1,40 @@
 """Starts the kernel that its argument names, and sends it one request for each line of JSON on standard input.
 
-For each request it prints a line of JSON with the reply and the text of the outputs.
+For each request it prints a line of JSON with the reply, and the text and the HTML of the outputs.
 """
 import json
 import queue
 import sys
+import tempfile
+import uuid
 
-from jupyter_client.manager import start_new_kernel
+from jupyter_client import BlockingKernelClient, KernelManager
 
 
-def outputs(client, request_id):
-    """Returns the text of the outputs of a request, once the kernel is idle."""
-    text = ''
+def outputs(client: BlockingKernelClient, request_id: str) -> dict[str, str]:
+    """Returns the text and the HTML of the outputs of a request, once the kernel is idle."""
+    text, html = '', ''
     while True:
         message = client.get_iopub_msg(timeout=120)
         content = message['content']
         if message['parent_header'].get('msg_id') != request_id:
             continue
         if content.get('execution_state') == 'idle':
-            return text
+            return {'Text': text, 'HTML': html}
         data = content.get('data', {})
         text += content.get('text', '') + '\n'.join(content.get('traceback', []))
         text += ('[png] ' if 'image/png' in data else '') + data.get('text/plain', '')
+        html += data.get('text/html', '')
 
 
-manager, client = start_new_kernel(kernel_name=sys.argv[1], startup_timeout=120, stdout=sys.stderr)
+# A cell shows live controls only if its kernel has an ID, which GoNB reads from the name of this file.
+folder = tempfile.TemporaryDirectory()
+manager = KernelManager(kernel_name=sys.argv[1], connection_file=f'{folder.name}/kernel-{uuid.uuid4()}.json')
+manager.start_kernel(stdout=sys.stderr)
+client = manager.client()
+client.start_channels()
 try:
+    client.wait_for_ready(timeout=120)
     for line in sys.stdin:
         request = json.loads(line)
         channel = client.control_channel if request['Control'] else client.shell_channel
@@ -37,11 +46,13 @@ try:
             reply = receive(timeout=120)
             while reply['parent_header']['msg_id'] != request_id:
                 reply = receive(timeout=120)
-            text = '' if request['Control'] else outputs(client, request_id)
-            answer = {'Kind': reply['msg_type'], 'Content': reply['content'], 'Text': text}
+            answer = {'Kind': reply['msg_type'], 'Content': reply['content']}
+            if not request['Control'] and request['Kind'] != 'fence_request':  # these publish no state
+                answer.update(outputs(client, request_id))
         except queue.Empty:
             answer = {'Kind': 'no reply'}
         print(json.dumps(answer), flush=True)
 finally:
     client.stop_channels()
     manager.shutdown_kernel()
+    folder.cleanup()

@@ -28,6 +28,7 @@ func (h *History) Commit(t *Translation, found State, result *store.Index) {
 		isDefined := id == "" || slices.Contains(result.Defined, id)
 		if isDefined && h.state.yieldToVariable(name, t.Index.Cell) {
 			h.forgotten = append(h.forgotten, name)
+			delete(h.state.Definitions, name)
 		}
 		if id == "" {
 			delete(h.state.Names, name)

@@ -19,6 +19,7 @@ type Plan struct {
 	Own     []Step // if it is empty, the program has GoNB's function main
 	Bare    bool   // the cell has no %%, so its last value is shown
 	OwnMain bool   // the cell has a func main, which parses the flags itself
+	Timed   bool   // the cell has a [timeCommand]
 
 	Lost map[string]string // only improves error messages
 }
@@ -76,10 +77,12 @@ func (p *Plan) Compose(gonbSource string, env Environment) (Program, error) {
 	result := Program{Plain: r.plain.source, PlainOthers: r.otherFiles(env, "%s"), Identity: identity, State: r.state}
 	if len(r.plain.errors) == 0 {
 		r.state.rebind()
-		r.state.noteRenumbering(r.plain)
+		r.state.noteRenumbering(r.plain, "")
+		r.state.notePackages(env)
 		result.Others = r.otherFiles(env, "(*%s.Get())")
 		env.Others = result.Others
 		own := instrument(r, env.Test)
+		result.State = r.state
 		result.Source = withoutColumns(link(own, r.state, env))
 		result.Arguments = strings.Join(own.arguments, "\n")
 	}

@@ -17,23 +17,20 @@ func effectCall(name string) string { return fmt.Sprintf("%s.Effect(%q);", keepN
 func (in *instrumenter) guards(statement ast.Stmt, s scope) string {
 	var effect, variation string
 	var mentions []string
-	assigns := func(target ast.Expr) {
-		if v := in.globalRoot(target); v != nil {
-			effect = cmp.Or(effect, "an assignment to "+nameOf(v))
-			mentions = append(mentions, in.setting(target))
-		}
-	}
 	ast.PreorderStack(statement, nil, func(node ast.Node, stack []ast.Node) bool {
 		if len(stack) > 0 && isListed(node, stack[len(stack)-1]) {
 			return false
 		}
-		switch n := node.(type) {
-		case *ast.AssignStmt:
-			for _, target := range n.Lhs {
-				assigns(target)
+		for _, target := range assignedBy(node) {
+			if v := in.rootOf(target); v != nil && (in.isLibraryVariable(v) || in.isSetup(v)) {
+				effect = cmp.Or(effect, "an assignment to "+nameOf(v))
+				mentions = append(mentions, in.setting(target))
+			} else if v != nil && s.inFunc {
+				marker := Code{Kind: assignmentCode, Text: "const $ = `" + v.Name() + "`", Label: v.Name()}
+				mentions = append(mentions, in.state.addCode(marker))
 			}
-		case *ast.IncDecStmt:
-			assigns(n.X)
+		}
+		switch n := node.(type) {
 		case *ast.UnaryExpr:
 			if n.Op == token.AND {
 				mentions = append(mentions, in.setting(n.X))
@@ -68,6 +65,17 @@ func (in *instrumenter) guards(statement ast.Stmt, s scope) string {
 	return text.String()
 }
 
+// assignedBy returns the targets of a node if it is an assignment, an increment or a decrement.
+func assignedBy(node ast.Node) []ast.Expr {
+	switch n := node.(type) {
+	case *ast.AssignStmt:
+		return n.Lhs
+	case *ast.IncDecStmt:
+		return []ast.Expr{n.X}
+	}
+	return nil
+}
+
 // isListed reports whether a node is an element of a statement list.
 func isListed(node, parent ast.Node) bool {
 	switch node.(type) {
@@ -90,7 +98,7 @@ func (in *instrumenter) effectOf(object types.Object) string {
 	switch {
 	case object == nil:
 		return ""
-	case object.Pkg() != in.pkg && !isHarmless(object):
+	case object.Pkg() != in.pkg && !in.state.isHarmless(object):
 		return nameOf(object)
 	case object.Pkg() != in.pkg:
 		return ""
@@ -154,14 +162,14 @@ func containerOf(e ast.Expr) ast.Expr {
 	return nil
 }
 
-// globalRoot returns the variable of a library or of the setup of which an expression is a part, or nil.
-func (in *instrumenter) globalRoot(e ast.Expr) *types.Var {
+// rootOf returns the package-level variable of which an expression is a part, or nil.
+func (p *program) rootOf(e ast.Expr) *types.Var {
 	for ; e != nil; e = containerOf(e) {
 		name, _ := e.(*ast.Ident)
 		if selector, ok := e.(*ast.SelectorExpr); ok {
 			name = selector.Sel
 		}
-		if v, ok := in.info.Uses[name].(*types.Var); ok && (in.isLibraryVariable(v) || in.isSetup(v)) {
+		if v, ok := p.info.ObjectOf(name).(*types.Var); ok && isTopLevel(v) {
 			return v
 		}
 	}
@@ -170,7 +178,7 @@ func (in *instrumenter) globalRoot(e ast.Expr) *types.Var {
 
 // setting returns the generated code for the variable or field of a library that contains an expression, or "".
 func (in *instrumenter) setting(e ast.Expr) string {
-	if v := in.globalRoot(e); v == nil || !in.isLibraryVariable(v) {
+	if v := in.rootOf(e); v == nil || !in.isLibraryVariable(v) {
 		return ""
 	}
 	for contains[*ast.IndexExpr](e) { // a later program cannot evaluate the index

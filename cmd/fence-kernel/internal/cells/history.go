@@ -70,20 +70,28 @@ func (t *Translation) IsForBrowser() bool {
 // question matches a request for documentation, as in IPython.
 var question = regexp.MustCompile(`^\s*(?:\?\??(\w[\w./]*)|(\w[\w./]*)\?\??)\s*$`)
 
+// timeCommand matches IPython's commands for timing. GoNB would only warn, and skip the statement that follows.
+var timeCommand = regexp.MustCompile(`^%%?(time|timeit|prun)\b`)
+
 // Translate prepares a cell, whose execution count is given. It carries out the commands %reset and %rm.
 func (h *History) Translate(code string, cell int) *Translation {
 	if asked := question.FindStringSubmatch(code); asked != nil {
 		return &Translation{Code: "!*go doc " + h.docName(asked[1]+asked[2])}
 	}
-	t := &Translation{Code: code, parsed: parse(code, nil)}
+	untimed := code
+	for _, c := range commandsOf(code) {
+		untimed = blanked(untimed, span{c.from, c.from + len(timeCommand.FindString(code[c.from:]))})
+	}
+	t := &Translation{Code: code, parsed: parse(untimed, nil)}
 	p := &t.parsed
 	if p.kind != script {
-		t.Code, t.Output = h.obey(code)
+		t.Code, t.Output = h.obey(untimed)
 		*p = parse(t.Code, h.state.Setup)
 	}
 	t.Index = store.Index{Cell: cell, Entries: maps.Collect(maps.All(h.entries)),
 		Process: maps.Collect(maps.All(h.process))}
 	t.Plan = Plan{Text: code, Sources: h.sources, State: h.state.without(p.declares()), Lost: h.lost}
+	t.Plan.Timed = untimed != code
 	t.Plan.State.declare(p.declarations)
 	if h.forgotten != nil {
 		t.Forget = "%rm " + strings.ReplaceAll(strings.Join(h.forgotten, " "), ".", "~")
@@ -161,6 +169,7 @@ func (h *History) remove(name string) (keyword string) {
 	}
 	keyword = h.state.Declarations[i].Keyword.String()
 	h.state.undeclare(name)
+	delete(h.state.Definitions, strings.Split(name, ".")[0])
 	h.forgotten = append(h.forgotten, name)
 	return keyword
 }

@@ -65,6 +65,9 @@ func instrument(r *resolver, isTest bool) instrumented {
 	out.cell = generated + "func " + cellFunc + "() {\n" + in.cell(r) + "}\n"
 	out.text, out.setup = text.String()+out.cell, out.declarations["init"]+in.setupSettings()
 	out.arguments = in.arguments
+	if !isTest { // a test instruments the same declarations differently
+		in.noteUses(&r.state, out)
+	}
 	return out
 }
 
@@ -92,9 +95,9 @@ func (in *instrumenter) indexDeclarations() map[string]uint64 {
 }
 
 // ownersOf returns the names whose use may run the code of a declaration. It is "init" for code that always runs.
-func (in *instrumenter) ownersOf(decl ast.Decl) []string {
+func (p *program) ownersOf(decl ast.Decl) []string {
 	if f, ok := decl.(*ast.FuncDecl); ok {
-		owner, _, _ := strings.Cut(nameOf(in.info.Defs[f.Name]), ".")
+		owner, _, _ := strings.Cut(nameOf(p.info.Defs[f.Name]), ".")
 		return []string{owner}
 	}
 	if group := decl.(*ast.GenDecl); group.Tok != token.VAR {
@@ -121,6 +124,9 @@ func (in *instrumenter) cell(r *resolver) string {
 	var text strings.Builder
 	list, line, onlyReleases := in.main().Body.List, 1, true
 	var deferred []string // the variables that deferred calls may change
+	if r.plan.Timed {
+		fmt.Fprintf(&text, "defer %s.PrintTime(%s.Now())\n", keepName, codec.Alias("time"))
+	}
 	for i := 0; i < len(list); i += 2 {
 		node, isOutput := list[i], false
 		if i/2 < len(r.own) {

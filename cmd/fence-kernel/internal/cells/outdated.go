@@ -209,9 +209,13 @@ func (p *program) withoutBrokenBody(f *ast.FuncDecl, code Code) string {
 
 // enumerated returns the names of the top-level constants in groups that use iota.
 func (p *program) enumerated() (names []string) {
-	for _, decl := range p.file.Decls {
+	isIota := func(node ast.Node) bool {
+		id, _ := node.(*ast.Ident)
+		return p.info.Uses[id] == types.Universe.Lookup("iota")
+	}
+	for _, decl := range p.decls {
 		group, ok := decl.(*ast.GenDecl)
-		if ok && group.Tok == token.CONST && slices.Contains(identifiersOf(p.sourceOf(group)), "iota") {
+		if ok && group.Tok == token.CONST && slices.ContainsFunc(slices.Collect(ast.Preorder(group)), isIota) {
 			names = append(names, namesOf(declaredBy(group))...)
 		}
 	}
@@ -220,15 +224,15 @@ func (p *program) enumerated() (names []string) {
 
 // noteRenumbering counts the edits that give a value of a type to another of its constants, such as inserting a name
 // in the middle of an iota group. Stored values of that type would silently change their meaning. Constants without
-// iota are often quantities, whose values mean the same after an edit.
-func (s State) noteRenumbering(p *program) {
+// iota are often quantities, whose values mean the same after an edit. The qualifier precedes the names of the types.
+func (s State) noteRenumbering(p *program, qualifier string) {
 	now := map[string]map[string]string{}
 	for _, name := range p.enumerated() {
 		c, ok := p.pkg.Scope().Lookup(name).(*types.Const)
 		if !ok || namedType(c.Type()) == nil || namedType(c.Type()).Pkg() != p.pkg {
 			continue
 		}
-		typeName := namedType(c.Type()).Name()
+		typeName := qualifier + namedType(c.Type()).Name()
 		if now[typeName] == nil {
 			now[typeName] = map[string]string{}
 		}

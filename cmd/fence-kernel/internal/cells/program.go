@@ -18,6 +18,7 @@ type program struct {
 	files  *token.FileSet
 	file   *ast.File            // main.go
 	others map[string]*ast.File // by name
+	decls  []ast.Decl           // of all files
 	pkg    *types.Package
 	info   *types.Info
 	errors []types.Error
@@ -29,7 +30,8 @@ type Environment struct {
 	Import func(paths []string, fresh bool) types.Importer
 	// FixImports returns a file with the imports that it needs, and no others.
 	FixImports func(source string) (string, error)
-	Others     map[string]string // the other Go files of the package, by name
+	Others     map[string]string  // the other Go files of the package, by name
+	Packages   map[string]Package // by path; Import adds those of the user's packages that it has needed
 	Index      *store.Index
 	Test       bool // the cell has %test, so main does not run
 }
@@ -60,6 +62,7 @@ func check(source string, env Environment, fresh bool) (*program, error) {
 	all := slices.AppendSeq([]*ast.File{p.file}, maps.Values(p.others))
 	var paths []string
 	for _, file := range all {
+		p.decls = append(p.decls, file.Decls...)
 		for _, spec := range file.Imports {
 			paths = append(paths, spec.Path.Value[1:len(spec.Path.Value)-1])
 		}

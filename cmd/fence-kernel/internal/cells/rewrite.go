@@ -40,7 +40,11 @@ func (in *instrumenter) rewrite(node ast.Node, s scope) string {
 	case *ast.FuncLit:
 		return in.closure(n, s)
 	case *ast.Ident:
-		return in.funcValue(n, n, in.identifier(n, s))
+		text := in.funcValue(n, n, in.identifier(n, s))
+		if in.functions[in.info.Uses[n]] != nil {
+			return s.lateBound(n.Name, text)
+		}
+		return text
 	case *ast.SelectorExpr:
 		if selection := in.info.Selections[n]; selection != nil && selection.Kind() == types.MethodVal {
 			return in.methodValue(n, selection, s)

@@ -21,6 +21,10 @@ type State struct {
 	Outdated     map[string]string            // by name, why a declaration does not compile, and what to do
 	Constants    map[string]map[string]string // by type and name, the values of the notebook's constants
 	Renumbered   map[string]int               // by type; see [State.noteRenumbering]
+	Packages     map[string]Package           // the user's own, by path
+	Definitions  map[string]string            // the instrumented declarations; see [needs]
+	// Used holds the names that the latest cell may still use after its end, and Copied its other variables.
+	Used, Copied []string
 }
 
 // Variable is a variable of the notebook. Its ID stays the same as long as its name and its type do.
@@ -36,7 +40,7 @@ type Variable struct {
 type Code struct {
 	Kind   codeKind
 	Text   string
-	Label  string   `json:",omitempty"` // the user's name for a setting or a function
+	Label  string   `json:",omitempty"` // the user's name for a setting or a function, or a variable's ID
 	Effect string   `json:",omitempty"` // the side effect that using its value may have
 	Inputs []string `json:",omitempty"` // the variables of which a statement needs only the values from its own time
 }
@@ -44,11 +48,12 @@ type Code struct {
 type codeKind int
 
 const (
-	helperCode    codeKind = iota // is used only by other code
-	funcCode                      // makes a func value from the variables that it captures
-	statementCode                 // repeats a statement
-	globalCode                    // returns the address of a library's variable
-	settingCode                   // returns the address of a keep.Setting
+	helperCode     codeKind = iota // is used only by other code
+	funcCode                       // makes a func value from the variables that it captures
+	statementCode                  // repeats a statement
+	globalCode                     // returns the address of a library's variable
+	settingCode                    // returns the address of a keep.Setting
+	assignmentCode                 // marks a function that assigns to a variable of the notebook
 )
 
 // clone returns a copy whose maps are not nil.
@@ -56,7 +61,7 @@ func (s State) clone() State {
 	s.Names, s.Declarations = maps.Collect(maps.All(s.Names)), slices.Clone(s.Declarations)
 	s.Constants, s.Renumbered = maps.Collect(maps.All(s.Constants)), maps.Collect(maps.All(s.Renumbered))
 	s.Variables, s.Code = maps.Collect(maps.All(s.Variables)), maps.Collect(maps.All(s.Code))
-	s.Removals = maps.Collect(maps.All(s.Removals))
+	s.Removals, s.Packages = maps.Collect(maps.All(s.Removals)), maps.Collect(maps.All(s.Packages))
 	return s
 }
 

@@ -15,8 +15,8 @@ type Registry struct {
 	Describe func(f reflect.Value) (name string, captures []any)
 	// Declares reports whether package main has a type of this name at its top level.
 	Declares func(name string) bool
-	// Revisions holds numbers for types of package main, by name. Values that were written with another number
-	// cannot be read.
+	// Revisions holds numbers for types, by name; outside package main, the import path and a dot precede it. Values
+	// that were written with another number cannot be read.
 	Revisions map[string]int
 
 	shapes       map[reflect.Type]*shape
@@ -129,7 +129,7 @@ func (r *Registry) fingerprint(root *shape) string {
 		seen[s] = true
 		fmt.Fprintln(sum, s.String(), s.Kind(), s.size)
 		if !strings.HasPrefix(s.String(), "main.") { // in a test, package main has another path
-			fmt.Fprintln(sum, s.PkgPath())
+			fmt.Fprintln(sum, s.PkgPath(), r.Revisions[s.PkgPath()+"."+s.Name()])
 		} else {
 			fmt.Fprintln(sum, r.Revisions[s.Name()])
 		}

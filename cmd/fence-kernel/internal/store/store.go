@@ -60,6 +60,7 @@ type Entry struct {
 	// Doubt says why the rebuilt value may be wrong although it has the right Digest.
 	Doubt   string
 	Cell    int      // the last one that has visibly changed a value with an Obstacle
+	Version uint64   // differs if the value does
 	Columns []string // of a table, for completion
 }
 
@@ -67,6 +68,7 @@ type Entry struct {
 type File struct {
 	Name  string
 	Size  int64
+	Sum   uint32 // of its bytes
 	IDs   []string
 	Needs []string // see [codec.Registry.Write]
 }
@@ -79,6 +81,7 @@ type Recipe struct {
 	Results    []Result
 	Dir        string            // the working directory
 	Versions   map[string]uint64 // of the notebook's declarations, if no digest can show the effect of an edit
+	Packages   map[string]uint64 // the versions of the user's packages
 	Unfinished bool              // the statements leave goroutines running
 	Varies     string            // a call whose result may differ when it is repeated
 }
