@@ -189,6 +189,7 @@ func TestTablesKeepTheirRows(t *testing.T) {
 		{code: "partial.Select(`sent`).Lanes(1)", fails: true, shows: "stored without your functions"},
 		{code: "time.AfterFunc(time.Second, func() { syscall.Kill(os.Getpid(), syscall.SIGINT) })\n" +
 			"part := study.Sweep(`postures=check`, `trials=20000000`)", shows: "Stopped"},
+		{code: "part.Select(`sent`).Save(`part.csv`)", shows: "wrote part.csv"},
 		{code: "part.Select(`sent`).Save(`part.csv`)", fails: true, shows: "since a sweep was interrupted"},
 	}...)
 }
