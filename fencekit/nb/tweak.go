@@ -22,9 +22,9 @@ import (
 //go:embed tweak.js
 var tweakScript string
 
-// Tweak shows controls and, below them, the results of draw, displayed as [Show] would. It returns without waiting for
-// the reader. The controls keep working after the cell has ended: whenever the reader moves one, draw is called again
-// and its output is replaced. They stop when the cell is run again, cleared or deleted, or when the kernel exits.
+// Tweak shows controls and, below them, the results of draw, displayed as [Show] would. It returns at once. Whenever
+// the reader moves a control, draw is called again and its output is replaced. The controls stop when their cell is run
+// again, cleared or deleted, when the kernel exits, and when a variable or any code that draw uses has changed.
 //
 // The controls keep their values when the page is reloaded. If draw returns or shows figures, the Export button writes
 // them to the folder "figures" at paper size, with the values of the controls in their names and metadata.

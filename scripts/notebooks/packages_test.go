@@ -48,10 +48,10 @@ func TestAnOldTableIsNotRedrawnWithAnEditedPackage(t *testing.T) {
 	s.writePackage("lib/deep", "const Margin = 0")
 	const sweep = ".Sweep(`postures=p`, `trials=7`)"
 	tables := []string{"kept", "named", "wrapped"}
-	lanes := func(fails bool) {
+	lanes := func(refusal string) {
 		t.Helper()
 		for _, name := range tables {
-			s.run(cellCase{code: name + ".Lanes(1);", fails: fails, shows: map[bool]string{true: "has changed"}[fails]})
+			s.run(cellCase{code: name + ".Lanes(1);", fails: refusal != "", shows: refusal})
 		}
 	}
 	s.run([]cellCase{
@@ -64,11 +64,11 @@ func TestAnOldTableIsNotRedrawnWithAnEditedPackage(t *testing.T) {
 	c := s.showControl(drawing("study.With(p)" + sweep))
 	s.writePackage("lib/deep", "const Margin = 0 // a comment is no edit")
 	s.draws(c, "7 trials")
-	lanes(false)
+	lanes("")
 
 	s.writePackage("lib/deep", "const Margin = 1e9")
 	s.hasStopped(c, "deep")
-	lanes(true)
+	lanes("has changed")
 	s.run([]cellCase{
 		{code: "kept", shows: "7 trials"},
 		{code: "plain.Lanes(1);"},
@@ -80,7 +80,7 @@ func TestAnOldTableIsNotRedrawnWithAnEditedPackage(t *testing.T) {
 	s.draws(c, "7 trials")
 	s.run(cellCase{code: "lib.Slack = time.Second"})
 	s.hasStopped(c, "lib")
-	lanes(true)
+	lanes("has changed")
 }
 
 func TestAPackagesValuesAreRebuiltWithoutSideEffects(t *testing.T) {
