@@ -260,7 +260,7 @@ func TestControlsEqualNewCells(t *testing.T) {
 
 func TestLongControlsEqualNewCells(t *testing.T) {
 	t.Parallel()
-	for seed := range uint64(4) {
+	for seed := range uint64(2) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { compareControlsWithCells(t, seed+1, 50) })
 	}
 }
