@@ -42,6 +42,7 @@ type Figure struct {
 	notes, caveats []string
 	key            *canvas.Key // only in the copy that is being drawn
 
+	ofOneRun bool   // its caption gives the seed, if that decided the run
 	controls string // the values of the notebook controls for which the figure was exported
 }
 
@@ -371,7 +372,7 @@ func (f *Figure) Text() string {
 	if f.controls != "" {
 		parts = append(parts, "Controls: "+f.controls)
 	}
-	if o := f.Origin; o.Program != "" && o.Seed != "" {
+	if o := f.Origin; o.Program != "" && o.Seed != "" && !f.ofOneRun {
 		parts = append(parts, "Version: "+o.Program+". First seed: "+o.Seed+".")
 	} else if o.Program != "" {
 		parts = append(parts, "Version: "+o.Program+".")

@@ -217,7 +217,7 @@ func (l *Lanes) Figure() (*Figure, error) {
 	body.title, body.caption, body.alt = settled.title(charts), body.words.String(), settled.alt(charts)
 	f := newFigure(body)
 	f.Title, f.Caption, f.Alt, f.Origin = body.title, body.caption, body.alt, originOf(l.log.Header)
-	f.notes = notesOf(l.log.Header)
+	f.notes, f.ofOneRun = notesOf(l.log.Header), true
 	return f, nil
 }
 

@@ -42,7 +42,7 @@ func (o Race) Figure(runs ...*trace.Log) (*Figure, error) {
 	}
 	f, h := newFigure(b), runs[0].Header
 	f.Title, f.Alt, f.Origin = cmp.Or(o.Title, t.title(b)), b.alt(), originOf(h)
-	f.notes = notesOf(h)
+	f.notes, f.ofOneRun = notesOf(h), true
 	f.Caption = sentences("How a write arrives after its lock has expired", runCaptionOf(h).without("posture").String())
 	return f, nil
 }

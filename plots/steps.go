@@ -40,6 +40,7 @@ func StepByStep(d *steps.Diagram) ([]*Figure, error) {
 	var all []*Figure
 	for shown := 1; shown <= len(d.Steps)+1; shown++ {
 		f := newFigure(&steplayout.Body{Cache: shared, Shown: shown})
+		f.ofOneRun = true
 		if d.Leases != nil {
 			var err error
 			if f.body, err = newLeaseSteps(d, shown); err != nil {

@@ -309,8 +309,8 @@ func TestManyWarningsAreFew(t *testing.T) {
 		"margin --margins 3s,4s,5s,6s,7s":                    "likewise with other values\n",
 	} {
 		r := Fence(Words(line + " --trials 1 -f csv")...)
-		if r.Code != cli.ExitFine || strings.Count(r.Errors, "warning: margin") != 1 ||
-			!strings.HasPrefix(r.Errors, "fence: warning: margin 3s is not") || !strings.Contains(r.Errors, want) {
+		if r.Code != cli.ExitFine || strings.Count(r.Errors, "is not below the lease") != 1 ||
+			!strings.Contains(r.Errors, "margin 3s is not") || !strings.Contains(r.Errors, want) {
 			t.Errorf("%s: got %d and\n%s", line, r.Code, r.Errors)
 		}
 	}
@@ -327,7 +327,7 @@ func TestAMarginAtTheLeaseIsAWarning(t *testing.T) {
 		{"lanes --margin 5s", 1},
 	} {
 		r := Fence(strings.Fields(c.args)...)
-		if got := strings.Count(r.Out+r.Errors, "arning: margin"); r.Code != 0 || got != c.want {
+		if got := strings.Count(Unwrapped(r.Out+r.Errors), "is not below the lease"); r.Code != 0 || got != c.want {
 			t.Errorf("%s: got code %d and %d warnings, want 0 and %d: %s", c.args, r.Code, got, c.want, r.Errors)
 		}
 	}

@@ -159,12 +159,11 @@ func (l *lanes) choose(e *fencekit.Experiment) (err error) {
 func (l *lanes) legible(e *fencekit.Experiment) error {
 	most, seed := 0.0, e.Seed
 	for range 1000 {
-		s := scheduleOf(e)
-		log, err := lease.Log(s, e.Postures[0])
+		log, err := lease.Log(scheduleOf(e), e.Postures[0])
 		if err = cmp.Or(err, l.a.Ctx.Err()); err != nil {
 			return err
 		}
-		score := views.WorstRace(s, e.Postures[0], log).Room(log) // at most 1
+		score := plots.Race{}.Room(log) // at most 1
 		if score > 0 && e.Runner().Trial(e.Seed)[0][lease.NewerOverwritten] > 0 {
 			score++
 		}
@@ -174,8 +173,8 @@ func (l *lanes) legible(e *fencekit.Experiment) error {
 		e.Seed++
 	}
 	if e.Seed = seed; most > 0 {
-		l.a.Remark("using seed %d, whose race is the easiest to annotate in the first 1,000 seeds; "+
-			"choose another with --seed or --pick", seed)
+		l.a.Remark("using the first race of seed %d, the easiest to annotate in the first 1,000 seeds; "+
+			"--seed draws a seed's worst race, as explain describes it", seed)
 	}
 	return nil
 }
@@ -272,7 +271,8 @@ func (l *lanes) picture(e *fencekit.Experiment, log *trace.Log) error {
 		}
 		rareresult.Annotate(runs[0], l.rare.about)
 		race := plots.Race{From: l.window.From, To: l.window.To}
-		if cmdline.Given(l.cmd.Flags(), "pick", "from", "to") == nil {
+		namesTrial := isRare(e) || cmdline.Given(l.cmd.Flags(), "seed", "schedule") != nil
+		if namesTrial && cmdline.Given(l.cmd.Flags(), "pick", "from", "to") == nil {
 			race = views.WorstRace(s, e.Postures[0], runs[0])
 		}
 		race.Names = l.o.Flags().LaneNames

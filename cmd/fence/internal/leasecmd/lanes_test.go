@@ -34,7 +34,7 @@ func TestStoriesAndLanesInOnesOwnWords(t *testing.T) {
 	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	own := []string{"--title", "Monday", "--lane-names", "C1=billing,S=orders"}
-	MustRun(t, append([]string{"lanes", "--seed", "543", "--story", "-o", "story.svg"}, own...)...)
+	MustRun(t, append([]string{"lanes", "--seed", "543", "--from", "0s", "--story", "-o", "story.svg"}, own...)...)
 	MustRun(t, append([]string{"lanes", "--seed", "543", "--legend=false", "-o", "lanes.svg"}, own...)...)
 	all := Files(t)
 	for name, svg := range map[string]string{"story": all["story.svg"], "lanes": all["lanes.svg"]} {
