@@ -29,9 +29,11 @@ type costTable struct {
 }
 
 // Costs says what the algorithms of a family cost by the measure of a question, and what they promise. It has a column
-// for each number of processes. With a baseline, it shows the differences instead.
-func Costs(family *protocol.Family, q protocol.Question, f frame.Frame, options protocol.CostOptions) *document.Brief {
-	t := costTableOf(family, q, f)
+// for each number of processes. With a baseline, it shows the differences instead. If chosen names a measure, that
+// replaces the question's.
+func Costs(family *protocol.Family, q protocol.Question, f frame.Frame, options protocol.CostOptions,
+	chosen string) *document.Brief {
+	t := costTableOf(family, q, f, chosen)
 	runs := frame.Counted(options.Runs, "run")
 	if options.Seed > 1 {
 		runs += fmt.Sprintf(" from seed %d", options.Seed)
@@ -61,7 +63,7 @@ func Costs(family *protocol.Family, q protocol.Question, f frame.Frame, options 
 	return b
 }
 
-func costTableOf(family *protocol.Family, q protocol.Question, f frame.Frame) costTable {
+func costTableOf(family *protocol.Family, q protocol.Question, f frame.Frame, chosen string) costTable {
 	t := costTable{table: table{View: views.Of(f)}, family: family, words: costWordsByFamily[family.Name],
 		asked: q.Measure}
 	if q.Measure != family.Question.Measure {
@@ -72,6 +74,9 @@ func costTableOf(family *protocol.Family, q protocol.Question, f frame.Frame) co
 	measures := views.MeasuresIn(family, f)
 	asked := sliceutil.Where(measures, func(m protocol.Measure) bool { return m.Name == q.Measure })
 	measures = append(asked, measures...)
+	if i := slices.IndexFunc(measures, func(m protocol.Measure) bool { return m.Name == chosen }); i >= 0 {
+		measures = measures[i : i+1]
+	}
 	values := func(m protocol.Measure) []string {
 		known := sliceutil.Where(t.largest, func(i int) bool { return !math.IsNaN(t.Number(m.Name, i)) })
 		return sliceutil.Distinct(sliceutil.Map(known, func(i int) string { return t.Plain(m.Name, i) }))

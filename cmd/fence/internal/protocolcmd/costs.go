@@ -2,6 +2,7 @@ package protocolcmd
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -21,6 +22,8 @@ import (
 	"fence/internal/present/document"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
+	"fence/internal/sliceutil"
+	"fence/internal/usererr"
 )
 
 func costsUsage() *cobra.Command {
@@ -80,11 +83,11 @@ func Costs(a *cli.App) *cobra.Command {
 	kind := fs.String("rows", "means", "the `kind` of rows: \"means\" shows averages, and \"runs\" shows each run. "+
 		"For the locks family with --set lead=TIME, you can also get a row per takeover (\"takeovers\") or per time "+
 		"step (such as 100ms)")
-	measure := fs.String("measure", "", "pictures: the `column` to draw (default: depends on the family)")
+	measure := fs.String("measure", "", "the `column` to draw, or to answer with (default: depends on the family)")
 	o := cli.NewOutput(a, cmd, cli.WithPictures(cli.TableFormats)...)
 	o.AddWide()
 	o.AddBrief()
-	o.AddPictureFlags("measure")
+	o.AddPictureFlags()
 	cmd.RunE = o.RunE(func(args []string) error {
 		f, err := runinput.FindFamily(args[0])
 		if err != nil {
@@ -109,13 +112,17 @@ func Costs(a *cli.App) *cobra.Command {
 		}
 		options.Algorithms = costAlgorithms(a, f, *algorithms, options.Settings)
 		runinput.KnobRemarks(o, *set)
-		if options.EachRun || options.Rows != "" {
+		isDetailed := options.EachRun || options.Rows != ""
+		if *measure != "" && (isDetailed || o.IsData()) && !cli.IsPicture(o.Format()) && !o.AlsoWrites(cli.IsPicture) {
+			return errors.New("--measure: applies only to pictures, and to the means on the screen")
+		}
+		if isDetailed {
 			return writeDetails(o, f, options, *measure)
 		}
 		if cli.IsPicture(o.Format()) {
 			return drawCosts(o, newCostPicture(f, options, fs.Changed("n"), *measure))
 		}
-		return writeCosts(a, o, f, options)
+		return writeCosts(o, f, options, *measure)
 	})
 	return cmd
 }
@@ -245,17 +252,23 @@ func drawCosts(o *cli.Output, p costPicture) error {
 	return o.WritePictureOf(cli.FromResult(views.OriginOfCosts(p.family, p.options, rows)), figure, err)
 }
 
-func writeCosts(a *cli.App, o *cli.Output, f *protocol.Family, options protocol.CostOptions) error {
+func writeCosts(o *cli.Output, f *protocol.Family, options protocol.CostOptions, measure string) error {
 	rows, err := measureCosts(o, f, options, "")
 	if err != nil {
 		return err
 	}
+	names := sliceutil.Map(views.MeasuresIn(f, rows), func(m protocol.Measure) string { return m.Name })
+	if measure != "" && !o.AlsoWrites(cli.IsPicture) { // a picture accepts more columns, and checks them itself
+		if _, err := usererr.Op("costs").Choose("measure", names, measure); err != nil {
+			return err
+		}
+	}
 	isNumber := func(x float64) bool { return !math.IsNaN(x) }
 	if leads(f, options.Settings) && !slices.ContainsFunc(views.Of(rows).Numbers(leadQuestion.Measure), isNumber) {
-		a.Remark("no run had a takeover after a crash; add faults, as with --set 'crash-every=exp(30m)' --set " +
+		o.App.Remark("no run had a takeover after a crash; add faults, as with --set 'crash-every=exp(30m)' --set " +
 			"'pause-every=exp(5m)' --set pause=20s, and set the parameter lead much longer than the lease")
 	}
-	screen := screens.Costs(f, questionOf(f, options.Settings), rows, options)
+	screen := screens.Costs(f, questionOf(f, options.Settings), rows, options, measure)
 	screen.Ran += presetLeases(rows)
 	if o.WantsBrief() {
 		return o.WriteBrief(screen)

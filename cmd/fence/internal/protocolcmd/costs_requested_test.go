@@ -16,3 +16,9 @@ func TestPicturesOfColumnsComputedOnRequest(t *testing.T) {
 		"grid --vary margin=0s,1s --trials 150 --heat work_destroyed_ratio": {"relative to the baseline"},
 	})
 }
+
+func TestMeasureChoosesTheColumnOfTheScreen(t *testing.T) {
+	out := MustRun(t, Words("costs deadlock --algorithms wait-die,wound-wait -n 6 --runs 5 --brief "+
+		"--measure aborts_per_commit")...)
+	Mentions(t, Unwrapped(out), "aborts per commit", "wound-wait 1.2 wait-die 2.5")
+}
