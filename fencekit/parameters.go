@@ -320,7 +320,8 @@ func parseDuration(text string) (time.Duration, error) {
 	case errors.Is(err, duration.ErrRange):
 		return 0, fmt.Errorf("too long: must be at most %v", lease.Longest)
 	}
-	return 0, errors.New("must be a duration with its unit, such as 250ms or 2.5s")
+	return 0, errors.New("must be a duration with its unit, such as 250ms or 2.5s" +
+		usererr.Respell(text, duration.Parse))
 }
 
 func distParameter(name, label, meaning string, at func(*lease.Params) *dist.Dist) Parameter {
@@ -344,7 +345,7 @@ func wholeParameter(name, label, meaning string, at func(*lease.Params) *int) Pa
 		set: func(p *lease.Params, text string, _ Opener) error {
 			n, err := strconv.Atoi(text)
 			if err != nil {
-				return errors.New("must be a whole number")
+				return errors.New("must be a whole number" + usererr.Respell(text, strconv.Atoi))
 			}
 			*at(p) = n
 			return nil
@@ -355,9 +356,13 @@ func wholeParameter(name, label, meaning string, at func(*lease.Params) *int) Pa
 func numberParameter(name, label, meaning string, at func(*lease.Params) *float64) Parameter {
 	return Parameter{Name: name, label: label, Kind: kindNumber, Meaning: meaning,
 		set: func(p *lease.Params, text string, _ Opener) error {
+			digits, isPercentage := strings.CutSuffix(text, "%")
+			if pct, err := strconv.ParseFloat(digits, 64); err == nil && isPercentage && name == "pause-p" {
+				return fmt.Errorf("must be a probability from 0 to 1; did you mean %.12g?", pct/100)
+			}
 			x, err := strconv.ParseFloat(text, 64)
 			if err != nil || math.IsNaN(x) || math.IsInf(x, 0) {
-				return errors.New("must be a finite number")
+				return errors.New("must be a finite number" + usererr.Respell(text, usererr.ParseFloat))
 			}
 			*at(p) = x
 			return nil

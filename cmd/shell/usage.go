@@ -73,14 +73,14 @@ func flagError(cmd *cobra.Command, err error) error {
 	if !errors.As(err, &invalid) || !errors.As(err, &number) {
 		return unknownFlag(cmd, err)
 	}
-	problem := "must be a whole number"
+	problem := "must be a whole number" + usererr.Respell(invalid.GetValue(), strconv.Atoi)
 	switch {
 	case errors.Is(number, strconv.ErrRange):
 		problem = "out of range"
 	case number.Func == "ParseBool":
 		problem = "must be true or false"
 	case number.Func == "ParseFloat":
-		problem = "must be a number"
+		problem = "must be a number" + usererr.Respell(invalid.GetValue(), usererr.ParseFloat)
 	case number.Func == "ParseUint":
 		problem = "must be a whole number, 0 or more"
 	}

@@ -2,6 +2,8 @@ package cmdline
 
 import (
 	"fmt"
+	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -16,9 +18,21 @@ import (
 // NoArgs refuses arguments of a command that takes flags alone.
 func NoArgs(cmd *cobra.Command, args []string) error {
 	if len(args) > 0 {
-		return fmt.Errorf("%s takes no argument, got %q", commandName(cmd), args[0])
+		return fmt.Errorf("%s takes no argument, got %q%s", commandName(cmd), args[0], flagHint(cmd, args[0]))
 	}
 	return nil
+}
+
+// flagHint names the flag that an argument such as lease=10s or 7 was probably meant for, or returns "".
+func flagHint(cmd *cobra.Command, arg string) string {
+	name, value, hasValue := strings.Cut(arg, "=")
+	if _, err := strconv.ParseUint(arg, 10, 64); err == nil && cmd.Flags().Lookup("trials") == nil {
+		name, value, hasValue = "seed", arg, true
+	}
+	if f := cmd.Flags().Lookup(name); !hasValue || f == nil || f.NoOptDefVal != "" {
+		return ""
+	}
+	return fmt.Sprintf("; did you mean --%s %s?", name, shell.Quoted(value))
 }
 
 // OneFile refuses anything but one argument, of a command that reads a log.
@@ -72,6 +86,9 @@ func UnknownCommand(cmd *cobra.Command, args []string) error {
 	names := sliceutil.Map(cmd.Commands(), func(c *cobra.Command) string { return c.Name() })
 	hint := usererr.Hint(" did you mean %q?", args[0], names)
 	for _, c := range cmd.Commands() {
+		if slices.Contains(c.SuggestFor, args[0]) {
+			hint = fmt.Sprintf(" did you mean %q?", c.Name())
+		}
 		if below, _, _ := c.Find(args[:1]); below != c {
 			hint = fmt.Sprintf(" did you mean %q?", c.Name()+" "+below.Name())
 		}

@@ -22,6 +22,7 @@ import (
 	"fence/internal/input/duration"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
+	"fence/internal/usererr"
 )
 
 // model holds the flags that say what to run.
@@ -224,8 +225,8 @@ func (m *model) numbers(e *fencekit.Experiment) error {
 	e.Seed = seed
 	if m.trials.Kind != "" {
 		if e.Trials, err = strconv.Atoi(m.trials.Value); err != nil {
-			errs = append(errs, fmt.Errorf("trials = %q: must be a whole number within [1, %d]", m.trials.Value,
-				fencekit.MaxTrials))
+			errs = append(errs, fmt.Errorf("trials = %q: must be a whole number within [1, %d]%s", m.trials.Value,
+				fencekit.MaxTrials, usererr.Respell(m.trials.Value, strconv.Atoi)))
 		}
 		if !m.flags.Changed("trials") {
 			e.Trials = m.defaultTrials(e.Trials)
