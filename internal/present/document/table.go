@@ -16,6 +16,7 @@ import (
 type Table struct {
 	Answer           string // what the table comes to
 	Caption, Command string // what was run, and how to run it again
+	CommandLast      bool   // Command goes below the table
 	InPaper          string // replaces Caption in LaTeX, which keeps that as a comment
 	Head             []string
 	Rows             [][]string
@@ -39,11 +40,15 @@ type grid struct{ *Table }
 
 // parts returns what a table is made of, in every form but LaTeX, where it floats as a whole.
 func (s *Table) parts() []Part {
-	parts := []Part{Lines{s.Answer}, Caption{s.Caption, s.Command}}
+	above, below := Caption{s.Caption, s.Command}, Caption{}
+	if s.CommandLast {
+		above.Command, below.Command = "", s.Command
+	}
+	parts := []Part{Lines{s.Answer}, above}
 	if len(s.Head) > 0 {
 		parts = append(parts, grid{s})
 	}
-	return append(parts, Warnings(s.Caveats), Notes(s.Notes), Notes{s.Legend}, Code(s.Drawing))
+	return append(parts, Warnings(s.Caveats), Notes(s.Notes), Notes{s.Legend}, Code(s.Drawing), below)
 }
 
 // Lead adds a label before all columns.

@@ -15,6 +15,7 @@ import (
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // This file has the answers of the commands whose result is one plain table or list.
@@ -24,10 +25,11 @@ type TableAnswer func(*views.View) string
 
 // Table shows an answer and the first rows of a table.
 func Table(answer string, f frame.Frame) *document.Brief {
-	b := &document.Brief{Answer: cmp.Or(answer, f.Caption()), Ran: trace.Program,
-		Body: []document.Block{listingOf(views.EveryColumn(f))}, More: "--all shows every row."}
+	caption := textutil.Paragraph(f.Caption())
+	b := &document.Brief{Answer: cmp.Or(answer, caption), Ran: trace.Program,
+		Body: []document.Block{listingOf(views.Labelled(f))}, More: "--all shows every row."}
 	if answer != "" {
-		b.Detail = f.Caption()
+		b.Detail = caption
 	}
 	return b
 }

@@ -53,8 +53,7 @@ func LessonGiven(s *lesson.Solution) []string {
 		case key == label.AssumedKey:
 			notes = append(notes, "We assume that "+value+".")
 		case key == label.HiddenKey:
-			notes = append(notes, "For brevity, the lesson leaves out any action, message or result that mentions "+
-				value+".")
+			notes = append(notes, "Some steps or results are left out.")
 		case key == "schedule":
 			notes = append(notes, "The schedule is "+value+" (r = read, w = write, c = commit, a = abort).")
 		case strings.ContainsAny(value, ", "):

@@ -305,6 +305,15 @@ func EveryColumn(f frame.Frame) *document.Table {
 	return Of(f).table(labels, figures)
 }
 
+// Labelled is like [EveryColumn], but has the columns' labels as headings.
+func Labelled(f frame.Frame) *document.Table {
+	t, v := EveryColumn(f), Of(f)
+	for i, name := range t.Columns {
+		t.Head[i] = strings.Replace(t.Head[i], name, v.Label(name), 1)
+	}
+	return t
+}
+
 // mean is a mean with its interval, if the runs differ.
 func (v *View) mean(name string, i int) string {
 	x, low, high := v.floats[name][i], v.floats[name+"_low"][i], v.floats[name+"_high"][i]

@@ -10,6 +10,7 @@ import (
 	"fence/internal/present/document"
 	"fence/internal/present/screens"
 	"fence/internal/present/views"
+	"fence/internal/textutil"
 )
 
 // NewDrawableOutput adds the output of a command whose result is a table or a picture. All is what --all shows.
@@ -49,8 +50,8 @@ func WithAnswer(o *cli.Output, answer screens.TableAnswer) func(frame.Frame, err
 			return o.WriteBrief(screens.Table(text, f))
 		}
 		return o.WriteRows(views.Origin{}, f, func(f frame.Frame) *document.Table {
-			t := firstRows(o, f)
-			t.Answer = text
+			t := firstRows(o, views.Labelled(f))
+			t.Answer, t.Caption, t.CommandLast = text, textutil.Paragraph(f.Caption()), true
 			if screen := o.Screen(); screen.Terminal && o.Format() == "table" {
 				screens.WrapLabels(t, screen.Width)
 			}
@@ -59,10 +60,9 @@ func WithAnswer(o *cli.Output, answer screens.TableAnswer) func(frame.Frame, err
 	}
 }
 
-// firstRows returns a table of every column. A long one has only its first rows, unless all are asked for.
-func firstRows(o *cli.Output, f frame.Frame) *document.Table {
+// firstRows cuts a long table to its first rows, unless all are asked for.
+func firstRows(o *cli.Output, s *document.Table) *document.Table {
 	const most = 20
-	s := views.EveryColumn(f)
 	if len(s.Rows) > most && !o.WantsAllRows() {
 		s.Notes = []string{fmt.Sprintf("--all shows all %s rows.", frame.Grouped(int64(len(s.Rows))))}
 		s.Rows = s.Rows[:most]
@@ -75,5 +75,6 @@ func Frame(o *cli.Output, f frame.Frame, err error) error {
 	if err != nil {
 		return err
 	}
-	return o.WriteRows(views.Origin{}, f, func(f frame.Frame) *document.Table { return firstRows(o, f) })
+	show := func(f frame.Frame) *document.Table { return firstRows(o, views.EveryColumn(f)) }
+	return o.WriteRows(views.Origin{}, f, show)
 }
