@@ -20,6 +20,7 @@ func (h *History) Commit(t *Translation, found State, result *store.Index) {
 	}
 	h.entries, h.process = result.Entries, result.Process
 	h.state = found.clone()
+	h.state.Warnings = ""
 	h.state.Names = maps.Clone(t.Plan.State.Names)
 	for i, d := range h.state.Declarations {
 		h.state.Declarations[i].Cell = cmp.Or(d.Cell, t.Index.Cell)

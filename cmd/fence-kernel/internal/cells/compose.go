@@ -84,6 +84,7 @@ func (p *Plan) Compose(gonbSource string, env Environment) (Program, error) {
 		own := instrument(r, env.Test)
 		result.State = r.state
 		result.Source = withoutColumns(link(own, r.state, env))
+		result.State.Warnings = r.state.packageWarnings(own, env) // link may have added packages
 		result.Arguments = strings.Join(own.arguments, "\n")
 	}
 	return result, nil

@@ -71,10 +71,10 @@ func (h *History) Controls(cell int) (c Controls, warning string) {
 	c = Controls{cell, map[string]uint64{}}
 	for _, name := range slices.Sorted(maps.Keys(n.used)) {
 		if isUsersCode(name) || s.Variables[name].Name != "" || name == "init" || slices.Contains(s.Setup, name) {
-			c.versions[name] = h.versionOf(name)
+			c.versions[name] = h.versionOf(name, s.Packages[pathOf(name)].Digest)
 		}
 		for _, path := range s.Packages[pathOf(name)].Deps {
-			c.versions[codec.Alias(path)] = h.versionOf(codec.Alias(path))
+			c.versions[codec.Alias(path)] = h.versionOf(codec.Alias(path), s.Packages[path].Digest)
 		}
 		if code := s.Code[name]; code.Kind == assignmentCode {
 			warning += "Later cells will not see what these controls assign to " + withUsersNames(code.Label) + ".\n"
@@ -83,13 +83,12 @@ func (h *History) Controls(cell int) (c Controls, warning string) {
 	return c, warning
 }
 
-// versionOf returns the current hash for a key of [Controls.versions]. It reads a package from its folder, because an
-// editor may change it without any cell being run.
-func (h *History) versionOf(name string) uint64 {
+// versionOf returns the current hash for a key of [Controls.versions]. digest is that of its files if it is a package.
+func (h *History) versionOf(name string, digest uint64) uint64 {
 	if h.state.Names[withUsersNames(name)] == name {
 		return h.entries[name].Version
 	}
-	_, version := h.state.Packages[pathOf(name)].read()
+	version := digest
 	for id, entry := range h.entries {
 		if code := h.state.Code[id]; code.Kind == settingCode && slices.Contains(identifiersOf(code.Text), name) {
 			version += entry.Version
@@ -101,7 +100,8 @@ func (h *History) versionOf(name string) uint64 {
 // Outdated returns the reason why controls must not draw, or "" if all that they use is unchanged.
 func (h *History) Outdated(c Controls) string {
 	for _, name := range slices.Sorted(maps.Keys(c.versions)) {
-		if h.versionOf(name) != c.versions[name] {
+		_, digest := h.state.Packages[pathOf(name)].read() // an editor may change it without any cell being run
+		if h.versionOf(name, digest) != c.versions[name] {
 			return fmt.Sprintf("These controls have stopped, because %s has changed. Run their cell, [%d], again.",
 				withUsersNames(name), c.cell)
 		}

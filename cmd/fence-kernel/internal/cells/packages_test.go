@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"fence/cmd/fence-kernel/internal/codec"
 )
 
 // analyse returns the analysis of a package with one file.
@@ -29,21 +31,33 @@ func analyse(t *testing.T, code string) Package {
 
 func TestTheStateOfAPackage(t *testing.T) {
 	for code, want := range map[string]string{
-		"var n int; func Set(k int) { n = k }":                                  "n",
-		"var seen = map[int]int{}; func Note(k int) { seen[k]++ }":              "seen",
-		"var c struct{ on bool }; func On() { func() { c.on = true }() }":       "c",
-		"var n int; func Scan() { fmt.Sscan(`1`, &n) }":                         "n",
-		"var Text = new(bytes.Buffer)":                                          "Text",
-		"var s struct{ r io.Reader }; func Read() { s.r.Read(nil) }":            "s",
-		"var Next = func(n int) func() { return func() { n++ } }(0)":            "Next",
-		"var n = 1; func Get() int { k := n; k++; return k }":                   "",
-		"var table = map[int]int{}; func init() { table[1] = 2 }":               "",
-		"var mu sync.Mutex; var Err = errors.New(``); func F() { mu.Lock() }":   "",
-		"var Own = election.Family; func F() any { return &Own }":               "",
-		"var P = study.Posture(`p`, nil); func F() { fmt.Fprintln(os.Stdout) }": "",
+		"var n int; func Set(k int) { n = k }; func Get() int { return n }":                                  "Set",
+		"var n int; func A() { b() }; func b() { n++ }":                                                      "A b",
+		"var n int; type T int; func (T) M() { n++ }; func New() any { return T(0) }":                        "New T",
+		"var seen = map[int]int{}; func F(k int) { seen[k]++ }":                                              "F",
+		"var c struct{ on bool }; func F() { func() { c.on = true }() }":                                     "F",
+		"var d time.Duration; func F() { fmt.Sscan(`1`, &d) }":                                               "F",
+		"var Text = new(bytes.Buffer)":                                                                       "Text",
+		"var s struct{ r io.Reader }; func F() { s.r.Read(nil) }":                                            "F",
+		"var Next = func(n int) func() { return func() { n++ } }(0)":                                         "Next",
+		"var (n int; P = study.Posture(`p`, func(study.Client) bool { n++; return true }))":                  "P",
+		"import `" + module + "/fencekit/dist`; var r = dist.NewStream(1, `x`); func F() { r.Float64() }":    "F",
+		"type C struct{ n int }; var c = &C{}; func F() *C { return c }":                                     "F",
+		"var c = &struct{ n int }{}; func F() { d := c; d.n = 1 }":                                           "F",
+		"var m map[int]int; func F() { delete(m, 1) }":                                                       "F",
+		"var xs []int; var a [2]int; func F() { sort.Ints(xs) }; func G() { clear(a[:]) }":                   "F G",
+		"var ps []*int; func F() { for _, p := range ps { *p = 1 } }":                                        "F",
+		"var i int; var c chan int; func F() { for i = range 3 {} }; func G() { for range c {} }":            "F G",
+		"var n = 1; func Get() int { k := n; k++; return k }":                                                "",
+		"var m map[int]int; func F() bool { _, ok := m[len(m)]; return ok && m != nil }":                     "",
+		"var Rows []struct{ s string }; func F() { for _, r := range Rows { print(r.s) } }":                  "",
+		"var mu sync.Mutex; var Err = errors.New(``); func F() error { mu.Lock(); Err.Error(); return Err }": "",
+		"import `regexp`; var word = regexp.MustCompile(``); func F() { word.Match(nil) }":                   "",
+		"var Own = election.Family; func F() any { return &Own }":                                            "",
+		"var P = study.Posture(`p`, nil); func F() any { fmt.Fprintln(os.Stdout); return P }":                "",
 	} {
-		if got := strings.Join(analyse(t, code).Mutable, " "); got != want {
-			t.Errorf("%s\nmay change %q, want %q", code, got, want)
+		if got := strings.Join(slices.Sorted(maps.Keys(analyse(t, code).Changes)), " "); got != want {
+			t.Errorf("%s\nmay change state in %q, want %q", code, got, want)
 		}
 	}
 }
@@ -59,5 +73,19 @@ func TestTheSideEffectsOfAPackage(t *testing.T) {
 		if got := strings.Join(slices.Sorted(maps.Keys(analyse(t, code).Impure)), " "); got != want {
 			t.Errorf("%s\nhas side effects in %q, want %q", code, got, want)
 		}
+	}
+}
+
+func TestAControlNoticesAnEditDuringItsCell(t *testing.T) {
+	p := analyse(t, "const N = 1")
+	h := History{state: State{Packages: map[string]Package{"lib": p}, Used: []string{codec.Alias("lib")}}}
+	if controls, _ := h.Controls(1); h.Outdated(controls) != "" {
+		t.Error("the controls stop without an edit")
+	}
+	if err := os.WriteFile(filepath.Join(p.Dir, "lib.go"), []byte("package lib; const N = 2"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if controls, _ := h.Controls(1); h.Outdated(controls) == "" {
+		t.Error("the controls draw with the code from before the edit")
 	}
 }

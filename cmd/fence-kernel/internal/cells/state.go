@@ -25,6 +25,7 @@ type State struct {
 	Definitions  map[string]string            // the instrumented declarations; see [needs]
 	// Used holds the names that the latest cell may still use after its end, and Copied its other variables.
 	Used, Copied []string
+	Warnings     string // for the latest cell; see [State.packageWarnings]
 }
 
 // Variable is a variable of the notebook. Its ID stays the same as long as its name and its type do.
