@@ -138,6 +138,17 @@ func TestAStoredClosureUsesTheLatestFuncAsAValue(t *testing.T) {
 	s.run(cellCase{code: "old.Lanes(1);", fails: true, shows: "rule has changed"})
 }
 
+func TestAControlStopsAfterAnEditInATestCell(t *testing.T) {
+	t.Parallel()
+	s := startSession(t)
+	s.run(cellCase{code: "func rate() (n int) { for range 4 { n++ }; return n }"})
+	c := s.showControl(drawing("rate()"))
+	s.run(cellCase{code: "%test\nfunc TestRate(t *testing.T) { rate() }"})
+	s.draws(c, "4")
+	s.run(cellCase{code: "%test\nfunc rate() int { return 5 }\nfunc TestRate(t *testing.T) { rate() }"})
+	s.hasStopped(c, "rate")
+}
+
 func TestAControlThatAssignsAVariableGetsAWarning(t *testing.T) {
 	t.Parallel()
 	startSession(t).run([]cellCase{

@@ -37,6 +37,9 @@ type instrumenter struct {
 
 // instrument instruments a program. In a test, the declared functions get no calls that a benchmark would measure.
 func instrument(r *resolver, isTest bool) instrumented {
+	if isTest { // controls compare the declarations in the form that an ordinary cell gives them
+		instrument(r, false)
+	}
 	in := &instrumenter{program: r.plain, state: r.state, functions: map[types.Object]*ast.FuncDecl{},
 		written: map[string]bool{}}
 	out := instrumented{declarations: map[string]string{}, versions: in.indexDeclarations(),
@@ -65,7 +68,7 @@ func instrument(r *resolver, isTest bool) instrumented {
 	out.cell = generated + "func " + cellFunc + "() {\n" + in.cell(r) + "}\n"
 	out.text, out.setup = text.String()+out.cell, out.declarations["init"]+in.setupSettings()
 	out.arguments = in.arguments
-	if !isTest { // a test instruments the same declarations differently
+	if !isTest {
 		in.noteUses(&r.state, out)
 	}
 	return out
