@@ -81,6 +81,7 @@ func TestAnOldTableIsNotRedrawnWithAnEditedPackage(t *testing.T) {
 	s.run(cellCase{code: "lib.Slack = time.Second"})
 	s.hasStopped(c, "lib")
 	lanes("has changed")
+	s.run(cellCase{code: "study.With(p)" + sweep, fails: true, shows: "a variable of an imported package has changed"})
 }
 
 func TestAPackagesValuesAreRebuiltWithoutSideEffects(t *testing.T) {
@@ -105,15 +106,17 @@ func TestAPackagesStateAndConstants(t *testing.T) {
 	t.Parallel()
 	s := startSession(t)
 	s.writePackage("lib", `import "lib/deep"; type Run struct{ Kind deep.Kind }
-		func New() Run { return Run{deep.Fence} }`)
+		func New() Run { return Run{deep.Fence} }; func Call() { deep.Call() }`)
 	s.writePackage("lib/deep", `type Kind int; const (Check Kind = iota; Fence); var calls int; func Call() { calls++ }`)
 	s.run([]cellCase{
-		{code: "import `lib`\nrun := lib.New()", shows: "calls in package lib/deep"},
+		{code: "import `lib`\nrun := lib.New()\nfunc call() { lib.Call() }", not: "calls"},
+		{code: "lib.Call()", shows: "may change deep.calls"},
+		{code: "call()", shows: "may change deep.calls"},
 		{code: "run.Kind", shows: "1", not: "calls"},
 	}...)
-	s.writePackage("lib/deep", "type Kind int; const (Check Kind = iota; Fence; Other)")
+	s.writePackage("lib/deep", "type Kind int; const (Check Kind = iota; Fence; Other); func Call() {}")
 	s.run(cellCase{code: "run.Kind", shows: "1"})
-	s.writePackage("lib/deep", "type Kind int; const (None Kind = iota; Check; Fence)")
+	s.writePackage("lib/deep", "type Kind int; const (None Kind = iota; Check; Fence); func Call() {}")
 	s.run(cellCase{code: "run.Kind", fails: true, shows: "cannot use run"})
 }
 

@@ -62,18 +62,21 @@ func restoreSettings() {
 	}
 }
 
-// packageVersions returns the versions of the user's packages. They include the changes that cells have made to the
+// packageVersions returns the versions of the user's packages, and one for the changes that cells have made to the
 // variables of any package, since the code may read these. The caller holds mu.
 func packageVersions() map[string]uint64 {
-	versions := maps.Clone(program.Packages)
-	for name := range versions {
-		for _, s := range program.Settings {
-			initial, ok := initialDigests[s.ID]
-			if target := targetOf(s); ok && target.IsValid() && strings.Contains(s.Name, ".") {
-				versions[name] += registry().Digest(target) - initial
-			}
+	if len(program.Packages) == 0 {
+		return nil
+	}
+	changes := uint64(1) // 0 would mean that the version is unknown
+	for _, s := range program.Settings {
+		initial, ok := initialDigests[s.ID]
+		if target := targetOf(s); ok && target.IsValid() && strings.Contains(s.Name, ".") {
+			changes += registry().Digest(target) - initial
 		}
 	}
+	versions := maps.Clone(program.Packages)
+	versions["a variable of an imported package"] = changes
 	return versions
 }
 
