@@ -80,7 +80,7 @@ func writerOf(figure any) (func(path string) error, error) {
 		if isGonum(f) {
 			return nil, errors.New("must be a figure; wrap it with plots.FromGonum")
 		}
-		return nil, errors.New("must be a figure")
+		return nil, errors.New("must be a figure; for a table, use table.Save(path)")
 	}
 	return func(path string) error {
 		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {

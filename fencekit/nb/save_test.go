@@ -118,6 +118,7 @@ func TestANameWithAnEndingIsThatFile(t *testing.T) {
 		"there are 0":                  func() { Save("none.png") },
 		"value 2 is a int":             func() { Save("f", a, 7) },
 		"is nil":                       func() { Save("f", (*printed)(nil)) },
+		"use table.Save":               func() { Save("part.csv", struct{}{}) },
 		"wrap it with plots.FromGonum": func() { Save("f", gonumPlot()) },
 		"nb: save: ":                   func() { Save("fig.svg/below", a) },
 	} {
