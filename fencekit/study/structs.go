@@ -19,7 +19,7 @@ import (
 //
 // A column has its field's name in lower case, with underscores between the words: WorkDestroyed becomes
 // work_destroyed, and WaitMs becomes wait_ms, which has a unit. Unexported fields are included, and an embedded struct
-// contributes its own fields.
+// contributes its own fields. An embedded pointer or time.Time counts as one field, and so is refused.
 //
 // A field must be an integer, a float, a string, a bool or a time.Duration. A named type counts as its underlying
 // type, so one that is defined from time.Duration gives integers. FromStructs prints an error and exits if a field has
@@ -66,7 +66,7 @@ func frameOfStructs(slice reflect.Value) frame.Frame {
 func flatFields(structType reflect.Type) (fields []reflect.StructField) {
 	for i := range structType.NumField() {
 		switch field := structType.Field(i); {
-		case field.Anonymous && field.Type.Kind() == reflect.Struct:
+		case field.Anonymous && field.Type.Kind() == reflect.Struct && field.Type != reflect.TypeFor[time.Time]():
 			for _, inner := range flatFields(field.Type) {
 				inner.Name = field.Name + "." + inner.Name
 				inner.Index = slices.Concat(field.Index, inner.Index)

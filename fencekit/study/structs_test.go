@@ -109,7 +109,7 @@ func TestFromStructsNamesWhatItRefuses(t *testing.T) {
 	}{
 		{func() { FromStructs([]struct{ Tokens []int }{}) }, "field Tokens has type []int"},
 		{func() { FromStructs([]struct{ At time.Time }{{}}) }, "field At has type time.Time"},
-		{func() { FromStructs([]struct{ time.Time }{{}}) }, "field Time."},
+		{func() { FromStructs([]struct{ time.Time }{{}}) }, "field Time has type time.Time"},
 		{func() { FromStructs([]struct{ *inner }{{}}) }, "field inner has type *study.inner"},
 		{func() { FromStructs([]struct{ z complex128 }{{}}) }, "field z has type complex128"},
 		{func() { FromStructs([]struct{ Value any }{{1}}) }, "field Value has type interface"},
