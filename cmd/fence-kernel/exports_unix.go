@@ -66,12 +66,16 @@ func findExports(goCommand func(args ...string) *exec.Cmd, dir cellFiles, paths 
 		var p struct {
 			cells.Package
 			Export string
-			Module struct{ Path, Main, Replace any }
+			Module struct {
+				Path    string
+				Main    bool
+				Replace *struct{}
+			}
 		}
 		if listed.Decode(&p) != nil {
 			break
 		}
-		if p.Module.Path == module || p.Module.Main == nil && p.Module.Replace == nil {
+		if p.Module.Path == module || !p.Module.Main && p.Module.Replace == nil {
 			exports[p.ImportPath] = p.Export
 		} else {
 			editable[p.ImportPath], own[p.ImportPath] = p.Export, p.Package
