@@ -18,10 +18,13 @@ import (
 // p = 0.999, and so on.
 func Quantile(column string, p float64) Summary {
 	text := strconv.FormatFloat(float64(100*p), 'g', 12, 64)
+	figure := "quantile " + strconv.FormatFloat(p, 'g', -1, 64)
 	if p == 0.5 {
-		return quantile(column, p, "p50", "median")
+		figure = "median"
+	} else if p > 0 && p < 1 {
+		figure = "p" + text
 	}
-	return quantile(column, p, "p"+text, "p"+text)
+	return quantile(column, p, "p"+text, figure)
 }
 
 // Median is the quantile of 0.5. The column is named NAME_median.

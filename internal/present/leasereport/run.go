@@ -23,7 +23,7 @@ import (
 
 // Options say how a report is made.
 type Options struct {
-	claims.Options        // the seed and the workers are those of every table too; the progress counts parts
+	claims.Options        // Seed and Workers apply to every table; Progress counts the parts of the report
 	Command        string // that makes the report again
 	Trials         int    // the most that a table takes; 0 is as many as it was published with
 	DPI            int    // of the figures as PNG; 0 is what plots has

@@ -83,7 +83,7 @@ func (h *History) Controls(cell int) (c Controls, warning string) {
 	return c, warning
 }
 
-// versionOf returns the current hash for a key of [Controls.versions]. digest is that of its files if it is a package.
+// versionOf returns the current hash for a key of [Controls.versions]. For a package, digest covers its files.
 func (h *History) versionOf(name string, digest uint64) uint64 {
 	if h.state.Names[withUsersNames(name)] == name {
 		return h.entries[name].Version
