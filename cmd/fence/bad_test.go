@@ -2,6 +2,7 @@ package main
 
 import (
 	"maps"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -327,6 +328,7 @@ func TestManyWarningsAreFew(t *testing.T) {
 }
 
 func TestAMarginAtTheLeaseIsAWarning(t *testing.T) {
+	warning := regexp.MustCompile(`arning: (with some settings, )?margin`)
 	for _, c := range []struct {
 		args string
 		want int
@@ -337,7 +339,7 @@ func TestAMarginAtTheLeaseIsAWarning(t *testing.T) {
 		{"lanes --margin 5s", 1},
 	} {
 		r := Fence(strings.Fields(c.args)...)
-		if got := strings.Count(Unwrapped(r.Out+r.Errors), "is not below the lease"); r.Code != 0 || got != c.want {
+		if got := len(warning.FindAllString(r.Out+r.Errors, -1)); r.Code != 0 || got != c.want {
 			t.Errorf("%s: got code %d and %d warnings, want 0 and %d: %s", c.args, r.Code, got, c.want, r.Errors)
 		}
 	}

@@ -79,7 +79,7 @@ func TestCounterexampleIsCalledOne(t *testing.T) {
 		t.Errorf("got\n%s", beside)
 	}
 	MustRun(t, Words("run two-edits -o x.svg")...) // a run is called one
-	if beside := Files(t)["x.svg"+plots.Beside]; !strings.Contains(beside, "the run with seed 1") ||
+	if beside := Files(t)["x.svg"+plots.Beside]; !strings.Contains(beside, "run has seed 1") ||
 		strings.Contains(beside, "Violated") {
 		t.Errorf("got\n%s", beside)
 	}
