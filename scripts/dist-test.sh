@@ -69,6 +69,7 @@ block 1
 "$work/local/bin/fence" version
 grep -q 'fence lanes' "$work/local/share/man/man1/fence-lanes.1"
 diff -r "$here/docs" "$work/local/share/doc/fence/docs"
+cmp "$here/CHANGELOG.md" "$work/local/share/doc/fence/CHANGELOG.md"
 live local
 notebook local/bin/fence
 block 2

@@ -38,7 +38,7 @@ mkdir -p "$share"/{bash-completion/completions,zsh/site-functions,fish/vendor_co
 "$work/fence" completion zsh >"$share/zsh/site-functions/_fence"
 "$work/fence" completion fish >"$share/fish/vendor_completions.d/fence.fish"
 scripts/man.sh "$work/fence" "$share/man/man1"
-cp LICENSE "$share/doc/fence/"
+cp --no-preserve=mode LICENSE CHANGELOG.md "$share/doc/fence/"
 cp -r --no-preserve=mode docs "$share/doc/fence/" # messages and help texts name its pages
 cp --parents --no-preserve=mode data/*.md data/*/README.md "$share/doc/fence/" # the manual links to them
 
