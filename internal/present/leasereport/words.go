@@ -165,7 +165,7 @@ func (r *Report) tradeOff(i int) template.HTML {
 // marginLimit says why no margin rules out damage.
 func (r *Report) marginLimit() template.HTML {
 	const why = "The check and the write are two steps. Once a write has passed the check, nothing stops it, " +
-		"however long it is held up. "
+		"however long it is held up. A clock that is set back can also fool the check. "
 	in := &r.intro
 	last := len(in.margins) - 1
 	for last > 0 && in.atMargin(last).harmful+in.atMargin(last-1).harmful == 0 {
