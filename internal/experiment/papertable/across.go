@@ -31,7 +31,7 @@ func (t *Table) Across(name string) *Table {
 	}
 	for column := t.Labels; column < len(t.Head); column++ {
 		for _, value := range values {
-			above := span{t.Head[column], value}
+			above := span{measure: t.Head[column], value: value}
 			if t.Right[at] { // a number needs its name
 				above.measure += ", by " + t.Head[at]
 				value = t.Head[at] + " " + value
@@ -43,10 +43,7 @@ func (t *Table) Across(name string) *Table {
 			wide.addHead(t, column, value)
 		}
 	}
-	place, rowOf := map[string]int{}, map[string]int{}
-	for k, value := range values {
-		place[value] = k
-	}
+	place, rowOf := positions(values), map[string]int{}
 	for _, row := range t.Rows {
 		cells := sliceutil.Map(labels, func(column int) string { return row[column] })
 		key := fmt.Sprintf("%q", cells)
@@ -58,13 +55,28 @@ func (t *Table) Across(name string) *Table {
 			wide.Rows[rowOf[key]][len(labels)+k*len(values)+place[row[at]]] = cell
 		}
 	}
+	isEmpty, isEmptyWide := t.emptyColumns(), wide.emptyColumns()
 	isKept := func(column int) bool { // one of several measures may not apply to some value
-		hasValue := func(row []string) bool { return !isBlank(row[column]) }
 		source := t.Labels + max(0, column-wide.Labels)/max(1, len(values))
-		isEmpty := !slices.ContainsFunc(t.Rows, func(row []string) bool { return !isBlank(row[source]) })
-		return isSingle || isEmpty || column <= wide.Labels || slices.ContainsFunc(wide.Rows, hasValue)
+		return isSingle || isEmpty[source] || column <= wide.Labels || !isEmptyWide[column]
 	}
 	return wide.pick(sliceutil.Where(sliceutil.UpTo(len(wide.Head)), isKept))
+}
+
+// positions returns the index of each value.
+func positions(values []string) map[string]int {
+	index := map[string]int{}
+	for i, value := range values {
+		index[value] = i
+	}
+	return index
+}
+
+// emptyColumns reports for each column whether all its cells are blank.
+func (t *Table) emptyColumns() []bool {
+	return sliceutil.Map(sliceutil.UpTo(len(t.Head)), func(column int) bool {
+		return !slices.ContainsFunc(t.Rows, func(row []string) bool { return !isBlank(row[column]) })
+	})
 }
 
 // HasBlanks reports whether a column of numbers has a dash in place of a value.

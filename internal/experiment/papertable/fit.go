@@ -117,6 +117,11 @@ func (t *Table) pick(columns []int) *Table {
 		picked.spans = sliceutil.Map(columns, func(i int) span { return t.spans[i] })
 	}
 	picked.Labels = sliceutil.Count(columns, func(i int) bool { return i < t.Labels })
+	for _, shared := range picked.measures() {
+		for _, i := range shared {
+			picked.spans[i].columns = len(shared)
+		}
+	}
 	picked.Rows = sliceutil.Map(t.Rows, func(row []string) []string {
 		return sliceutil.Map(columns, func(i int) string { return row[i] })
 	})

@@ -33,10 +33,16 @@ func (t *Table) leastWidth(column, lines int) (width int) {
 	for _, row := range t.Rows {
 		width = max(width, display.Width(display.Line(row[column])))
 	}
-	for len(wrapHead(t.Head[column], width)) > lines {
+	width = widenHead(t.Head[column], width, lines)
+	return max(width, slices.Max(sliceutil.Map(wrapHead(t.Head[column], width), display.Width)))
+}
+
+// widenHead increases a width until a heading takes at most the given number of lines.
+func widenHead(head string, width, lines int) int {
+	for len(wrapHead(head, width)) > lines {
 		width++
 	}
-	return max(width, slices.Max(sliceutil.Map(wrapHead(t.Head[column], width), display.Width)))
+	return width
 }
 
 // textBlocks divides the columns among tables that fit TextWidth.

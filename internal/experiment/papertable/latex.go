@@ -78,9 +78,7 @@ func (t *Table) typeset(column int) []string {
 	}
 	if t.lowHeads { // a short heading such as "lease 3 s" keeps its line
 		width = max(width, min(display.Width(head), 12))
-	}
-	for t.lowHeads && len(wrapHead(head, width)) > mostHeadLines {
-		width++
+		width = widenHead(head, width, mostHeadLines)
 	}
 	texts[0] = strings.Join(wrapHead(head, width), "\n")
 	return texts

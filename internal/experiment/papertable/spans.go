@@ -11,7 +11,10 @@ import (
 
 // A span is the heading of a column in two levels: a measure, which its neighbours share, and the value of a parameter.
 // A label column has no measure.
-type span struct{ measure, value string }
+type span struct {
+	measure, value string
+	columns        int // how many share the measure; see [Table.pick]
+}
 
 const (
 	letterWidth     = 4 // the mean in a heading, in points
@@ -24,12 +27,8 @@ func (t *Table) spanShare(column int) float64 {
 	if t.spans == nil || column < t.Labels {
 		return 0
 	}
-	measure, width := t.spans[column].measure, 1
-	for len(wrapHead(measure, width)) > mostSpanLines {
-		width++
-	}
-	columns := sliceutil.Count(t.spans, func(s span) bool { return s.measure == measure })
-	return float64(width*letterWidth) / float64(columns)
+	s := t.spans[column]
+	return float64(widenHead(s.measure, 1, mostSpanLines)*letterWidth) / float64(s.columns)
 }
 
 // measures returns the columns of each measure.
@@ -62,6 +61,7 @@ func (t *Table) spanRow() string {
 // stacked returns a table with spans in a narrower form, in which the measures are below each other.
 func (t *Table) stacked() *Table {
 	values := sliceutil.Distinct(sliceutil.Map(t.spans[t.Labels:], func(s span) string { return s.value }))
+	place := positions(values)
 	tall := &Table{Caption: t.Caption, Label: t.Label, Labels: t.Labels + 1,
 		Head:  slices.Concat([]string{"measure"}, t.Head[:t.Labels], values),
 		Right: slices.Concat([]bool{false}, t.Right[:t.Labels], slices.Repeat([]bool{true}, len(values)))}
@@ -70,7 +70,7 @@ func (t *Table) stacked() *Table {
 		for _, row := range t.Rows {
 			cells := slices.Repeat([]string{missing}, len(values))
 			for _, column := range columns {
-				cells[slices.Index(values, t.spans[column].value)] = row[column]
+				cells[place[t.spans[column].value]] = row[column]
 			}
 			tall.Rows = append(tall.Rows, slices.Concat([]string{measure}, row[:t.Labels], cells))
 			measure = ""
