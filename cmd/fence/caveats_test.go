@@ -174,8 +174,9 @@ func TestEveryCommandSavesACaveatInEveryFormat(t *testing.T) {
 }
 
 const (
-	leadOfKubernetes = "costs locks --algorithms kubernetes --runs 2 --set lead=1m "
-	partitionedEtcd  = "costs locks --algorithms etcd --runs 3 --set lead=3m --set lease=10s " +
+	leadOfKubernetes    = "costs locks --algorithms kubernetes --runs 2 --set lead=1m "
+	heatOfDestroyedWork = "grid --vary margin=0s,1s --vary sources=pauses,all --heat work_destroyed_per_hour"
+	partitionedEtcd     = "costs locks --algorithms etcd --runs 3 --set lead=3m --set lease=10s " +
 		"--set 'fault=at 30s partition leader <-> svc' "
 )
 
@@ -192,7 +193,7 @@ var knownCaveats = []struct{ line, phrase string }{
 	{"grid --vary margin=0s,1s --vary clients=2,3 --precision work_destroyed:1%", "precision was not reached"},
 	{"grid --vary margin=1s,6s,7s,8s --vary clients=2,3", "every check aborts"},
 	{"grid --vary lease=3s,10s --vary clients=2,3", "work grows with the lease"},
-	{"grid --vary margin=0s,1s --vary sources=pauses,all --heat work_destroyed_per_hour", "% of the damage"},
+	{heatOfDestroyedWork, "% of the damage"},
 	{"advise --lease 10s --deadline 9s --retry 2s --pauses data/drawn-pauses.csv", "cut off, two replicas can lead"},
 	{"advise --preset patroni --outages 60s", "on zookeeper, two replicas can lead"},
 	{leadOfKubernetes + "--set lease=10s --set deadline=9s", "two replicas can lead"},
@@ -221,6 +222,13 @@ func TestKnownCaveatsAppearOnceInEveryFormat(t *testing.T) {
 				}
 			})
 		}
+	}
+}
+
+// A picture shows one measure. A data file has all, and states the largest of their biases.
+func TestTheBiasIsThatOfTheMeasuresShown(t *testing.T) {
+	for form, want := range map[string]string{"svg": " 7 %", "csv": " 11 %", "json": " 11 %"} {
+		Mentions(t, saveQuietly(t, heatOfDestroyedWork, form), want+" of the damage")
 	}
 }
 
