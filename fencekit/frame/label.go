@@ -56,6 +56,6 @@ func (c Column) describeCell(text string) string {
 	if c.Kind() == String {
 		return text
 	}
-	words, _ := colname.Split(colname.Derived(c.Name))
-	return strings.TrimSpace(cmp.Or(c.Label(), words) + " " + colname.WithUnit(c.Name, text))
+	words, unit := colname.Split(colname.Derived(c.Name))
+	return strings.TrimSpace(cmp.Or(c.Label(), words) + " " + colname.WithUnit(text, unit))
 }

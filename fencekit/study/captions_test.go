@@ -147,3 +147,11 @@ func TestAHeatMapCountsTiedCells(t *testing.T) {
 		t.Errorf("got %q", alt)
 	}
 }
+
+func TestACaveatOfOneJoinedSweepDoesNotCoverTheOther(t *testing.T) {
+	runs := func(words ...string) Table {
+		return SweepFamily(&locks.Family, append(words, "algorithm=kubernetes", "lead=1m", "rows=runs", "runs=3")...)
+	}
+	joined := Concat("site=a,a", runs("lease=10s", "deadline=9s"), runs("seed=4"))
+	wantAll(t, "the table", unwrapped(joined.String()), "these timings (3 of 6 rows)")
+}

@@ -73,17 +73,8 @@ func isPoolable(c frame.Column) bool {
 func isTotal(c frame.Column) bool { return isSum(c) || c.Name == "trials" || c.Name == "runs" }
 
 // rowsByKey returns the rows of each distinct key, in the order of [frame.Groups].
-func (t Table) rowsByKey(keys []string) (groups [][]int) {
-	columns, index := sliceutil.Map(keys, t.column), map[string]int{}
-	for row := range t.f.Rows() {
-		key := keyOf(columns, row)
-		if _, known := index[key]; !known {
-			index[key] = len(groups)
-			groups = append(groups, nil)
-		}
-		groups[index[key]] = append(groups[index[key]], row)
-	}
-	return groups
+func (t Table) rowsByKey(keys []string) [][]int {
+	return evidence.GroupRows(sliceutil.UpTo(t.f.Rows()), sliceutil.Map(keys, t.column)...)
 }
 
 // areParts reports whether some rows that agree in the keys repeat one experiment, judging by the notes in a column.

@@ -107,9 +107,8 @@ func IsStatistic[K ~string](kind K) bool {
 	return !slices.Contains([]K{"", "parameter", "seed", "run", "sample", "weighted", "weight"}, kind)
 }
 
-// WithUnit appends the unit in the name of a column to one of its numbers. Milliseconds become seconds from 1 s.
-func WithUnit(name, number string) string {
-	_, unit := Split(Derived(name))
+// WithUnit appends a unit, which may be empty, to a number. Milliseconds become seconds from 1 s.
+func WithUnit(number, unit string) string {
 	if ms, err := strconv.ParseFloat(number, 64); err == nil && unit == "ms" && (ms >= 1000 || ms == 0) {
 		number, unit = strconv.FormatFloat(ms/1000, 'g', 12, 64), "s"
 	}

@@ -154,15 +154,20 @@ func WithScope(f frame.Frame, note frame.Note) string {
 	if note.Kind == Horizon { // its size is that of the whole experiment
 		return note.Text
 	}
+	return InRows(f, note.Text, hasNote(f, note))
+}
+
+// hasNote returns a function that reports whether a row has a note, or another that states the same caveat.
+func hasNote(f frame.Frame, note frame.Note) func(row int) bool {
 	f = f.WithoutNotes(func(n frame.Note) bool { return identity(n) != identity(note) })
 	columns := sliceutil.Where(Columns(f), func(c frame.Column) bool { return frame.Must(frame.New(c)).Notes() != nil })
-	return InRows(f, note.Text, func(row int) bool {
+	return func(row int) bool {
 		return slices.ContainsFunc(columns, func(c frame.Column) bool { return len(c.Notes(row)) > 0 })
-	})
+	}
 }
 
 // InAllRows returns the texts of the notes of a kind that every row has.
 func InAllRows(f frame.Frame, kind string) []string {
-	isInAll := func(n frame.Note) bool { return n.Kind == kind && WithScope(f, n) == n.Text }
-	return Texts(sliceutil.Where(f.Notes(), isInAll), kind)
+	isInAll := func(n frame.Note) bool { return sliceutil.Count(sliceutil.UpTo(f.Rows()), hasNote(f, n)) == f.Rows() }
+	return Texts(sliceutil.Where(OfKind(f.Notes(), kind), isInAll), kind)
 }

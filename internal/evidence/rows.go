@@ -2,6 +2,7 @@ package evidence
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -16,15 +17,17 @@ import (
 const mostNamed = 3
 
 // InRows returns a text, followed by the rows that it concerns unless those are all. If each row is a run, it names the
-// settings of those runs.
+// settings of those runs, provided that the parameters identify them.
 func InRows(f frame.Frame, text string, concerns func(row int) bool) string {
 	rows := sliceutil.UpTo(f.Rows())
 	marked := sliceutil.Map(rows, concerns)
+	if !slices.Contains(marked, false) {
+		return text
+	}
 	parameters := sliceutil.Where(Columns(f), func(c frame.Column) bool { return c.Role().Kind == frame.RoleParameter })
 	noun := "row"
-	if slices.Contains(f.Columns(), "seed") && slices.Contains(marked, false) {
+	if settings := runsBySetting(f, parameters); settings != nil {
 		noun = "setting"
-		settings := groupRows(rows, parameters...)
 		rows = sliceutil.Map(settings, func(runs []int) int { return runs[0] })
 		for _, runs := range settings {
 			marked[runs[0]] = slices.ContainsFunc(runs, concerns)
@@ -38,35 +41,54 @@ func InRows(f frame.Frame, text string, concerns func(row int) bool) string {
 	return text + " (" + cmp.Or(nameRows(parameters, rows, marked), counted) + ")"
 }
 
-// groupRows groups the rows that agree in some columns, in order of first appearance.
-func groupRows(rows []int, columns ...frame.Column) [][]int {
+// runsBySetting groups the rows of a table of runs by their parameters. It returns nil for other tables, and if a group
+// has rows of several sweeps, since those may differ in a setting that has no column.
+func runsBySetting(f frame.Frame, parameters []frame.Column) [][]int {
+	seed, err := f.Column("seed")
+	if err != nil {
+		return nil
+	}
+	settings := GroupRows(sliceutil.UpTo(f.Rows()), parameters...)
+	for _, runs := range settings {
+		sweeps := OfKind(seed.Notes(runs[0]), Sweep)
+		if slices.ContainsFunc(runs, func(row int) bool { return !slices.Equal(OfKind(seed.Notes(row), Sweep), sweeps) }) {
+			return nil
+		}
+	}
+	return settings
+}
+
+// GroupRows groups the rows that agree in some columns, in order of first appearance.
+func GroupRows(rows []int, columns ...frame.Column) [][]int {
 	groups := sliceutil.GroupBy(rows, func(row int) string {
-		return strings.Join(sliceutil.Map(columns, func(c frame.Column) string { return c.Text(row) }), "\x00")
+		return fmt.Sprintf("%q", sliceutil.Map(columns, func(c frame.Column) string { return c.Text(row) }))
 	})
 	return slices.SortedFunc(maps.Values(groups), func(a, b []int) int { return a[0] - b[0] })
 }
 
 // nameRows names the marked rows by the values of one or two parameters. Like the functions below, it returns "" if
 // those do not separate them from the other rows, or are too many.
-func nameRows(parameters []frame.Column, rows []int, marked []bool) (text string) {
+func nameRows(parameters []frame.Column, rows []int, marked []bool) string {
 	for _, c := range parameters {
-		text = cmp.Or(text, nameValues(c, rows, marked))
+		if text := nameValues(c, rows, marked); text != "" {
+			return text
+		}
 	}
 	for _, outer := range parameters {
 		for _, inner := range parameters {
-			if text == "" {
-				text = namePairs(outer, inner, rows, marked)
+			if text := namePairs(outer, inner, rows, marked); text != "" {
+				return text
 			}
 		}
 	}
-	return text
+	return ""
 }
 
 // namePairs names the marked rows as in "etcd; consul with lease 2 s".
 func namePairs(outer, inner frame.Column, rows []int, marked []bool) string {
 	var conditions []string
 	owners := map[string][]int{} // a row of each group that has the condition
-	for _, group := range groupRows(rows, outer) {
+	for _, group := range GroupRows(rows, outer) {
 		condition := ""
 		switch count := sliceutil.Count(group, func(row int) bool { return marked[row] }); {
 		case count == 0:
@@ -91,7 +113,7 @@ func namePairs(outer, inner frame.Column, rows []int, marked []bool) string {
 // nameValues returns the values, or the range of values, that only the marked rows have.
 func nameValues(c frame.Column, rows []int, marked []bool) string {
 	var values []int // the first row of each
-	for _, group := range groupRows(rows, c) {
+	for _, group := range GroupRows(rows, c) {
 		isMixed := slices.ContainsFunc(group, func(row int) bool { return marked[row] != marked[group[0]] })
 		if isMixed || marked[group[0]] && c.Missing(group[0]) {
 			return ""
@@ -117,12 +139,16 @@ func nameCells(c frame.Column, rows []int, conjunction string) string {
 	if c.Name == "algorithm" {
 		return textutil.Join(values, conjunction)
 	}
+	words, labelUnit := colname.Split(cmp.Or(c.Label(), colname.Derived(c.Name)))
+	_, nameUnit := colname.CutUnit(c.Name)
+	unit := cmp.Or(nameUnit, c.Meta.Unit, labelUnit) // a label may ask for another unit than that of the values
 	for i, text := range values {
-		values[i] = colname.WithUnit(c.Name, text)
-		if c.Kind() == frame.String {
+		switch c.Kind() {
+		case frame.String:
 			values[i] = "“" + text + "”"
+		case frame.Int, frame.Float:
+			values[i] = colname.WithUnit(text, unit)
 		}
 	}
-	words, _ := colname.Split(cmp.Or(c.Label(), colname.Derived(c.Name)))
 	return words + " " + textutil.Join(values, conjunction)
 }

@@ -12,6 +12,7 @@ func TestInRowsNamesExactlyTheMarkedRows(t *testing.T) {
 		frame.Strings("algorithm", []string{"a", "a", "a", "a", "b", "b", "b", "b"}).WithRole(parameter),
 		frame.Floats("lease_ms", []float64{9000, 500, 2000, 3000, 9000, 500, 2000, 3000}).WithRole(parameter)))
 	runs := frame.Must(frame.Must(f.Drop("lease_ms")).With(frame.Ints("seed", []int64{1, 2, 3, 4, 1, 2, 3, 4})))
+	frameOf := func(c frame.Column) frame.Frame { return frame.Must(frame.New(c.WithRole(parameter))) }
 	for _, c := range []struct {
 		f           frame.Frame
 		marks, want string
@@ -24,6 +25,8 @@ func TestInRowsNamesExactlyTheMarkedRows(t *testing.T) {
 		{frame.Must(f.Drop("lease_ms")), "x.......", " (1 of 8 rows)"},
 		{runs, "......x.", " (b)"},
 		{runs, ".x....x.", ""},
+		{frameOf(frame.Ints("size", []int64{4, 8}).WithLabel("size (KiB)")), "x.", " (size 4 KiB)"},
+		{frameOf(frame.Ints("size", []int64{4, 8}).WithMeta(frame.Meta{Unit: "KiB"})), ".x", " (size 8 KiB)"},
 	} {
 		if got := InRows(c.f, "", func(row int) bool { return c.marks[row] == 'x' }); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.marks, got, c.want)
