@@ -10,6 +10,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/interval"
+	"fence/internal/evidence"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/experiment/sweepspec"
 	"fence/internal/lazyregexp"
@@ -66,11 +67,6 @@ func (t Table) withoutSeed() []string {
 	return sliceutil.Where(t.parameters, func(name string) bool { return name != "seed" })
 }
 
-// keyOf returns a text that is equal for the rows that agree in some columns.
-func keyOf(columns []frame.Column, row int) string {
-	return fmt.Sprintf("%q", sliceutil.Map(columns, func(c frame.Column) string { return c.Text(row) }))
-}
-
 // samplesOf returns the values of a column by key and seed.
 func (t Table) samplesOf(c frame.Column, keys []string) map[string]map[string]float64 {
 	samples := map[string]map[string]float64{}
@@ -80,7 +76,7 @@ func (t Table) samplesOf(c frame.Column, keys []string) map[string]map[string]fl
 		for _, row := range rows {
 			bySeed[seed.Text(row)] = values[row]
 		}
-		samples[keyOf(columns, rows[0])] = bySeed
+		samples[evidence.RowKey(columns, rows[0])] = bySeed
 	}
 	return samples
 }
@@ -133,7 +129,7 @@ func (s *search) isWorse(row, best, comparisons int) bool {
 	}
 	// Trials with the same seed meet the same faults, so their differences vary far less than their values.
 	columns := sliceutil.Map(s.t.parameters, s.t.column)
-	own, others := s.goal.samples[keyOf(columns, row)], s.goal.samples[keyOf(columns, best)]
+	own, others := s.goal.samples[evidence.RowKey(columns, row)], s.goal.samples[evidence.RowKey(columns, best)]
 	var differences []float64
 	for seed, x := range own {
 		if y, ok := others[seed]; ok && !math.IsNaN(x-y) {

@@ -2,9 +2,9 @@ package evidence
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"fence/fencekit/frame"
@@ -51,8 +51,10 @@ func runsBySetting(f frame.Frame, parameters []frame.Column) [][]int {
 	settings := GroupRows(sliceutil.UpTo(f.Rows()), parameters...)
 	for _, runs := range settings {
 		sweeps := OfKind(seed.Notes(runs[0]), Sweep)
-		if slices.ContainsFunc(runs, func(row int) bool { return !slices.Equal(OfKind(seed.Notes(row), Sweep), sweeps) }) {
-			return nil
+		for _, row := range runs[1:] {
+			if !slices.Equal(OfKind(seed.Notes(row), Sweep), sweeps) {
+				return nil
+			}
 		}
 	}
 	return settings
@@ -60,10 +62,17 @@ func runsBySetting(f frame.Frame, parameters []frame.Column) [][]int {
 
 // GroupRows groups the rows that agree in some columns, in order of first appearance.
 func GroupRows(rows []int, columns ...frame.Column) [][]int {
-	groups := sliceutil.GroupBy(rows, func(row int) string {
-		return fmt.Sprintf("%q", sliceutil.Map(columns, func(c frame.Column) string { return c.Text(row) }))
-	})
+	groups := sliceutil.GroupBy(rows, func(row int) string { return RowKey(columns, row) })
 	return slices.SortedFunc(maps.Values(groups), func(a, b []int) int { return a[0] - b[0] })
+}
+
+// RowKey returns a text that is equal for the rows that agree in some columns.
+func RowKey(columns []frame.Column, row int) string {
+	var key []byte
+	for _, c := range columns {
+		key = strconv.AppendQuote(key, c.Text(row))
+	}
+	return string(key)
 }
 
 // nameRows names the marked rows by the values of one or two parameters. Like the functions below, it returns "" if

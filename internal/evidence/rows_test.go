@@ -1,6 +1,7 @@
 package evidence
 
 import (
+	"reflect"
 	"testing"
 
 	"fence/fencekit/frame"
@@ -31,5 +32,14 @@ func TestInRowsNamesExactlyTheMarkedRows(t *testing.T) {
 		if got := InRows(c.f, "", func(row int) bool { return c.marks[row] == 'x' }); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.marks, got, c.want)
 		}
+	}
+}
+
+func TestGroupRowsKeepsCellsApart(t *testing.T) {
+	first := frame.Strings("first", []string{"ab", "a", "ab", `a""b`, "a"})
+	second := frame.Strings("second", []string{"c", "bc", "c", "c", `b""c`})
+	want := [][]int{{0, 2}, {1}, {3}, {4}}
+	if got := GroupRows([]int{0, 1, 2, 3, 4}, first, second); !reflect.DeepEqual(got, want) {
+		t.Errorf("got %v, want %v", got, want)
 	}
 }
