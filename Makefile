@@ -309,9 +309,9 @@ comparisons:
 long-parallel:
 	$(MAKE) -j2 -k -O $(addprefix timed/,long-tests long-race long-systems long-arm clientgo)
 
-# Runs the tests that have a full size.
+# Runs the tests that have a full size. Those of fencekit take hours while other steps share two cores with them.
 long-tests:
-	FENCE_LONG=1 scripts/run-marked.sh long $(SUITE_FLAGS) -timeout 120m
+	FENCE_LONG=1 scripts/run-marked.sh long $(SUITE_FLAGS) -timeout 300m
 
 # Runs the short tests of every package under the race detector.
 long-race:
