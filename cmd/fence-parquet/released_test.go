@@ -75,6 +75,7 @@ func TestReleasedDoubtsOpenWhole(t *testing.T) {
 		{"violated", study + "violated.csv", evidence.Violated},
 		{"warning", study + "warning.csv", evidence.Warning},
 		{"takeovers", commands + "takeovers.csv", evidence.Waited},
+		{"faults", study + "../0.7.0/faults.csv", evidence.Faults},
 	} {
 		want := frame.Must(frame.ReadFile(c.source))
 		for _, file := range []string{c.name + ".parquet", c.name + ".arrow"} {

@@ -221,6 +221,7 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 		{"run 0.6.0/partition.log -f log", "0.6.0/partition.log"},
 		{"run 0.6.0/bully.log -f log", "0.6.0/bully.log"},
 		{"run 0.6.0/raft.log -f log", "0.6.0/raft.log"},
+		{"run 0.7.0/head-start.log -f log", "0.7.0/head-start.log"},
 		{"snapshot solve 0.6.0/exercise.yaml -f csv", "0.6.0/exercise.csv"},
 	} {
 		got, want := MustRun(t, append(Words(c.args), "--quiet")...), ReadFile(t, c.want)
@@ -244,7 +245,8 @@ func TestReleasedLogsOpenWhole(t *testing.T) {
 	names := []string{"lease.log", "lease.ndjson", "messages.log", "history.log", "application.log",
 		"application.ndjson", "election.log", "election.ndjson",
 		"0.4.0/finish.log", "0.4.0/rare.log", "0.4.0/leader.log", "0.4.0/unread.log", "0.5.0/system.log",
-		"0.6.0/leader.log", "0.6.0/bully.log", "0.6.0/raft.log", "0.6.0/downtime.log"}
+		"0.6.0/leader.log", "0.6.0/bully.log", "0.6.0/raft.log", "0.6.0/downtime.log",
+		"0.7.0/head-start.log", "0.7.0/release.log"}
 	for _, file := range frame.Must(os.ReadDir("families")) {
 		names = append(names, "families/"+file.Name())
 	}
@@ -287,6 +289,7 @@ func TestReleasedLessonsAndPatternsOpenWhole(t *testing.T) {
 		{"audit scheduler-a.log --patterns patterns/starter.yaml", 0, []string{"scheduler-a"}},
 		{"audit election.log", cli.ExitFound, []string{"both held kube-system/kube-scheduler for 17.5 s",
 			"holder silent"}},
+		{"audit 0.7.0/release.log", cli.ExitFound, []string{"both held ops/jobs for 77 s", "ReleaseOnCancel"}},
 		{"audit election.ndjson", cli.ExitFound, []string{"both held the leader lock for 16.2 s", "holder silent"}},
 		{"audit ../../../../data/elections/patroni-sigstop --patterns patterns/patroni.yaml", cli.ExitFound,
 			[]string{"both held the leader lock for 16.2 s"}},
@@ -399,7 +402,7 @@ func TestReleasedReportsAreNotLogs(t *testing.T) {
 // The wording of a report can also identify it, so TestReleasedReportsAreNotLogs would miss a change to the marker.
 func TestReleasedMarkersAreIntact(t *testing.T) {
 	marked := slices.Concat(samples(t, "reports-0.4.0/*"), samples(t, "reports-0.6.0/history.txt"),
-		samples(t, "reports-0.6.0/loss.[mt]*"))
+		samples(t, "reports-0.6.0/loss.[mt]*"), samples(t, "reports-0.7.0/advice.txt"))
 	for _, name := range marked {
 		text := ReadFile(t, name)
 		if _, intact := signature.FindMarker([]byte(text), int64(len(text))); !intact {

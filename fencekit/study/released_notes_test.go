@@ -16,10 +16,13 @@ import (
 	"fence/internal/evidence"
 )
 
-// These folders have the tables that 0.6.0 wrote, from this package and from its commands.
+// These folders have the tables that 0.6.0 and 0.7.0 wrote, from this package and from the commands.
 const (
 	notedTables   = releasedFolder + "/0.6.0/"
 	commandTables = "../../cmd/fence/testdata/released/0.6.0/"
+
+	notedTables07   = releasedFolder + "/0.7.0/"
+	commandTables07 = "../../cmd/fence/testdata/released/0.7.0/"
 )
 
 // tablesIn returns the paths of the tables in a folder that have a .meta.json file.
@@ -35,7 +38,8 @@ func tablesIn(t *testing.T, folder string) (paths []string) {
 
 // TestReleasedCellsKeepTheirNotes opens every table in every form, also after saving it again.
 func TestReleasedCellsKeepTheirNotes(t *testing.T) {
-	for _, path := range slices.Concat(tablesIn(t, notedTables), tablesIn(t, commandTables)) {
+	fromStudy := slices.Concat(tablesIn(t, notedTables), tablesIn(t, notedTables07))
+	for _, path := range slices.Concat(fromStudy, tablesIn(t, commandTables), tablesIn(t, commandTables07)) {
 		again := filepath.Join(t.TempDir(), filepath.Base(path))
 		Read(path).Save(again)
 		if !bytes.Equal(frame.Must(os.ReadFile(again)), frame.Must(os.ReadFile(path))) {
@@ -45,7 +49,7 @@ func TestReleasedCellsKeepTheirNotes(t *testing.T) {
 		checkNotes(t, path, "Read", Read(path).f)
 		checkNotes(t, path, "Save and Read", Read(again).f)
 	}
-	for _, path := range tablesIn(t, notedTables) {
+	for _, path := range fromStudy {
 		name := strings.TrimPrefix(path, releasedFolder+"/")
 		decoded := releasedGob(t, strings.TrimSuffix(name, filepath.Ext(name)))
 		checkNotes(t, path, "gob", decoded.f)
@@ -96,6 +100,12 @@ func TestReleasedNotesKeepTheirKinds(t *testing.T) {
 		commandTables + "warning.csv":   {evidence.Warning},
 		commandTables + "violated.json": {evidence.Violated, evidence.Rule},
 		commandTables + "takeovers.csv": {evidence.Waited, evidence.PresetLease},
+
+		notedTables07 + "cut.csv":   {evidence.Horizon, evidence.ScaledWork},
+		notedTables07 + "ratio.csv": {evidence.Heading, evidence.Infinite},
+		notedTables07 + "faults.csv": {evidence.Faults, evidence.Expression, evidence.Definition,
+			evidence.Unprotected},
+		commandTables07 + "caveats.csv": {evidence.Horizon, evidence.ScaledWork},
 	} {
 		notes := Read(path).f.Notes()
 		for _, kind := range kinds {
@@ -112,6 +122,37 @@ func TestReleasedNotesKeepTheirKinds(t *testing.T) {
 	if want := 2.609801521408707e+06; high != want {
 		t.Errorf("tails.csv: the recording bounds the rate by %v, want %v", high, want)
 	}
+}
+
+// The key "caveats" is worded anew when a table is saved, so this looks only for the subject of each caveat.
+func TestReleasedCaveatsAreSavedAgain(t *testing.T) {
+	for path, want := range map[string][]string{
+		notedTables07 + "cut.csv":           {"11 % of the damage"},
+		notedTables07 + "finished.csv":      nil,
+		notedTables07 + "auto-finished.csv": {"equal work"},
+		commandTables07 + "caveats.csv":     {"equal work", "8 % of the unlocked writes"},
+	} {
+		again := filepath.Join(t.TempDir(), "again.csv")
+		Read(path).Save(again)
+		var got struct{ Caveats []string }
+		if err := json.Unmarshal(frame.Must(os.ReadFile(again+metaSuffix)), &got); err != nil {
+			t.Fatal(err)
+		}
+		if len(got.Caveats) != len(want) {
+			t.Errorf("%s: got the caveats %q, want %d", path, got.Caveats, len(want))
+		}
+		wantAll(t, path, strings.Join(got.Caveats, " "), want...)
+	}
+}
+
+// A remedy is a separate note, whose kind names its caveat.
+func TestReleasedCaveatsKeepTheirRemedies(t *testing.T) {
+	remedies := map[string]string{}
+	for _, c := range evidence.Caveats(Read(notedTables07 + "faults.csv").f) {
+		remedies[c.Fact] = c.Remedy
+	}
+	const fact = "any rate or share of time holds only for runs of 15s"
+	wantAll(t, fact, remedies[fact], "the rates depend on lead")
 }
 
 // A fileNote is a note as a .meta.json file has it. It is not a frame.Note, so that a change to that type is noticed.

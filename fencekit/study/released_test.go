@@ -27,6 +27,9 @@ import (
 // a user's posture. least is the result of Concat and Least. run and observed have the roles of those names, and
 // renamed has a column whose role names its limits. The others have the kinds of note that released_notes_test.go
 // lists.
+//
+// The folder 0.7.0 adds caveats and their remedies. cut and finished are one sweep, without and with end=finish. In
+// auto-finished, the pilot chose to finish the holds. faults and ratio have the other new kinds of note.
 const releasedFolder = "testdata/released"
 
 // TestReleasedTablesOpenWhole reads each table and saves it again. The values must be the same, and the new .meta.json
@@ -147,6 +150,7 @@ func checkSavedAs(t *testing.T, table Table, name string) {
 		// These are worded anew from the notes, which TestReleasedCellsKeepTheirNotes compares cell by cell.
 		delete(want, "summary")
 		delete(want, "horizon_note")
+		delete(want, "caveats")
 		delete(schema, "caption")
 		delete(schema, "notes")
 	}
