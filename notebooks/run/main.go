@@ -118,6 +118,7 @@ func run(ctx context.Context, path string, check bool) []string {
 	if check {
 		return notebooks.Compare(stored, fresh)
 	}
+	fresh.KeepPictures(stored)
 	example := filepath.Join(notebooks.Examples, filepath.Base(path))
 	if err := errors.Join(fresh.Write(path), fresh.AsExample().Write(example)); err != nil {
 		return []string{err.Error()}

@@ -168,3 +168,35 @@ func decode(o *Output) (image.Image, error) {
 	picture, _, err := image.Decode(bytes.NewReader(content))
 	return picture, err
 }
+
+// KeepPictures replaces each picture of n by the stored one, unless the picture or its description has changed. Every
+// rewritten picture adds its full size to git's history, even if only its metadata differs.
+func (n *Notebook) KeepPictures(stored *Notebook) {
+	outputs := map[string][]Output{}
+	for _, c := range stored.Cells {
+		outputs[c.ID] = c.results()
+	}
+	for _, c := range n.Cells {
+		old := outputs[c.ID]
+		for i, o := range c.results() {
+			if i >= len(old) || !samePicture(&old[i], &o) {
+				continue
+			}
+			if page, ok := o.Data[htmlText]; ok { // the player's HTML has a copy of the picture
+				fresh, kept := strings.TrimSpace(o.Data[pngImage]), strings.TrimSpace(old[i].Data[pngImage])
+				o.Data[htmlText] = strings.Replace(page, fresh, kept, 1)
+			}
+			o.Data[pngImage] = old[i].Data[pngImage]
+		}
+	}
+}
+
+// versionText matches the version in a picture's description.
+var versionText = regexp.MustCompile(`Version: fence \S+`)
+
+// samePicture reports whether two outputs have the same picture and, apart from the version, the same description. The
+// description reveals a changed digit, which the tolerance for pixels could hide.
+func samePicture(a, b *Output) bool {
+	description := func(o *Output) string { return versionText.ReplaceAllString(o.Data[plainText], "") }
+	return a.Data[pngImage] != "" && description(a) == description(b) && pictureDiffers(a, b) == ""
+}
