@@ -15,6 +15,7 @@ import (
 // several words. Whatever is empty is left out.
 type Table struct {
 	Answer           string // what the table comes to
+	Intro            []Part // follows Answer, except in LaTeX
 	Caption, Command string // what was run, and how to run it again
 	CommandLast      bool   // Command goes below the table
 	InPaper          string // replaces Caption, which moves below the table, or in LaTeX into a comment
@@ -46,7 +47,7 @@ func (s *Table) parts() []Part {
 	} else if s.CommandLast {
 		above.Command, below.Command = "", s.Command
 	}
-	parts := []Part{Lines{s.Answer}, above}
+	parts := slices.Concat([]Part{Lines{s.Answer}}, s.Intro, []Part{above})
 	if len(s.Head) > 0 {
 		parts = append(parts, grid{s})
 	}

@@ -15,11 +15,12 @@ import (
 func Failover(f frame.Frame, setup Setup) *document.Brief {
 	t := table{views.Of(f), overwritten}
 	listing := &document.Listing{Columns: append([]document.Column{{Head: "failover", Left: true},
-		{Head: "posture", Left: true}, {Head: "refused\nwhile live"}, {Head: "95 %", Optional: true}},
+		{Head: "posture", Left: true}, {Head: "refused\nwhile live"}, {Head: "95 %", Optional: true},
+		{Head: "same-token\noverwrites"}},
 		answerColumns(t.damage.head, 10)...)}
 	for _, i := range t.Having() {
 		listing.Rows = append(listing.Rows, append([]document.Cell{t.cell("failover", i), t.postureCell(i),
-			t.cell("refused_live", i), t.intervalCell("refused_live", i)},
+			t.cell("refused_live", i), t.intervalCell("refused_live", i), t.cell("same_token", i)},
 			t.answerCells(t.damage.column, i, t.Having(), colorOf(t.posture(i)))...))
 	}
 	b := &document.Brief{More: "--all shows more counters."}
@@ -32,7 +33,8 @@ func Failover(f frame.Frame, setup Setup) *document.Brief {
 	}
 	b.Body = []document.Block{listing, document.Glossary("After a lossy failover the lock service grants the same "+
 		"tokens again, so the store can no longer tell which holder is the newer one.", strict,
-		"\"Refused while live\" counts writes refused before their lease was due to end.")}
+		"\"Refused while live\" counts writes refused before their lease was due to end.",
+		"In a same-token overwrite, a client overwrites another that has the same token.")}
 	fenced := slices.IndexFunc(names, func(name string) bool { return isFenced(postureinfo.Named(name)) })
 	b.Answer, b.Detail = t.failoverAnswer(names[max(0, fenced)])
 	if t.has(lost.column) && t.Sum(lost.column) > 0 {

@@ -167,6 +167,7 @@ func checkClaims(o *cli.Output, opt claims.Options) error {
 	show := func(frame.Frame) *document.Table {
 		t := firstClaims(o, results)
 		t.Answer = screen.Answer
+		t.Intro = views.ClaimsIntro(results)
 		return t
 	}
 	if err := cmp.Or(o.WriteRows(views.Origin{Seed: &opt.Seed}, f, show), err); err != nil {

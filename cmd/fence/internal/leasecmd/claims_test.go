@@ -181,3 +181,39 @@ func TestClaimsInAFileAreWhole(t *testing.T) {
 		t.Errorf("on a screen no cell is cut:\n%s", text)
 	}
 }
+
+func TestClaimsBeginWithTheMainFigures(t *testing.T) {
+	testenv.Slow(t)
+	report := ReportFiles(t)
+	for form, text := range map[string]string{
+		"brief": MustRun(t, "claims", "--brief"), "full": MustRun(t, "claims"),
+		"report.md": report["report.md"], "index.html": report["index.html"],
+	} {
+		rest := strings.Join(strings.Fields(text), " ")
+		for _, want := range []string{
+			"reach the store: essay 1015, ours 1036.",
+			"fencing applies: essay 380, ours 408.",
+			"destroyed work: essay 55, ours 53.",
+			"check aborts: essay 25.2 %, ours 25.3 %.",
+			"margin of 2.5 s: essay 94 %, ours 94 %.",
+			"refused after lossy failovers: essay 348, ours 404.",
+			"overwrites after lossy failovers: essay 406, ours 375.",
+			"The claims use end=cut",
+			"verdict",
+		} {
+			_, after, found := strings.Cut(rest, want)
+			if !found {
+				t.Errorf("%s: %q is missing or out of order", form, want)
+				break
+			}
+			rest = after
+		}
+	}
+}
+
+func TestFailoverShowsTheSameTokenOverwritesOfTheClaims(t *testing.T) {
+	out := MustRun(t, Words("failover --end cut --brief")...)
+	if !regexp.MustCompile(`lossy +fencing +404 .* 375 +68 `).MatchString(out) {
+		t.Errorf("want 404 refused writes, 375 same-token overwrites and 68 of newer work; got\n%s", out)
+	}
+}
