@@ -94,6 +94,9 @@ func withEstimates(f frame.Frame, like frame.Column, all []estimate, sources ...
 	return f.WithNotes(func(row int) (notes []frame.Note) {
 		for i, c := range columns {
 			for _, n := range c.Notes(row) {
+				if n.Kind == evidence.Horizon && role.BaselineColumn != "" {
+					continue // the baseline was cut too, so the size of the bias does not hold for their ratio
+				}
 				if n.Effect == frame.NoteBounds {
 					n.Effect, n.Value = frame.NoteDoubts, 0
 				}

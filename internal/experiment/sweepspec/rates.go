@@ -72,6 +72,7 @@ func ratePerWrite(f frame.Frame, counter string) [][]float64 {
 		rate = fromPerTrial(f, counter, func(row int) float64 {
 			return totals[0][row] / (totals[1][row] + totals[2][row])
 		})
+		widenLikeLateWrites(rate, f, perMillion)
 	}
 	perSent, aborted := rateOf(f, counter+perMillion), rateOf(f, "abort_pct")
 	if rate == nil || perSent == nil || aborted == nil {
@@ -94,7 +95,9 @@ func ratePerMillion(f frame.Frame, counter string) [][]float64 {
 	if totals == nil {
 		return likeLateWrites(f, counter, perMillion)
 	}
-	return fromPerTrial(f, counter, func(row int) float64 { return float64(1e6*totals[0][row]) / totals[1][row] })
+	rate := fromPerTrial(f, counter, func(row int) float64 { return float64(1e6*totals[0][row]) / totals[1][row] })
+	widenLikeLateWrites(rate, f, perMillion)
+	return rate
 }
 
 func ratePerHour(f frame.Frame, counter string) [][]float64 {
@@ -123,8 +126,7 @@ func times(rate [][]float64, factor float64) [][]float64 {
 }
 
 // likeLateWrites converts a counter's rate per trial to a unit in which the table has the rate of late writes. The
-// factor follows from the two rates of late writes, or from their upper limits if they are 0. It may have an error, as
-// the writes per hour do. That has widened the interval of late writes, and widens this one alike.
+// factor follows from the two rates of late writes, or from their upper limits if they are 0.
 func likeLateWrites(f frame.Frame, counter, suffix string) [][]float64 {
 	converted, perTrial := rateOf(f, "unlocked_applied"+suffix), rateOf(f, "unlocked_applied_per_trial")
 	if converted == nil || perTrial == nil {
@@ -136,54 +138,46 @@ func likeLateWrites(f frame.Frame, counter, suffix string) [][]float64 {
 		}
 		return converted[2][row] / perTrial[2][row]
 	})
-	for row := 0; rate != nil && row < f.Rows(); row++ {
+	widenLikeLateWrites(rate, f, suffix)
+	return rate
+}
+
+// widenLikeLateWrites adds the error of a conversion to the limits of a rate. The writes per hour are estimated, and a
+// trial with long holds has fewer writes. The interval of late writes includes both, so rate gets the same additional
+// relative variance. That is exact if its events are a random part of the late writes.
+func widenLikeLateWrites(rate [][]float64, f frame.Frame, suffix string) {
+	const rounding = 1e-12
+	converted, perTrial := rateOf(f, "unlocked_applied"+suffix), rateOf(f, "unlocked_applied_per_trial")
+	if rate == nil || converted == nil || perTrial == nil {
+		return
+	}
+	for row := range f.Rows() {
 		wider, usual := converted[2][row]/converted[0][row]-1, perTrial[2][row]/perTrial[0][row]-1
-		if x := rate[0][row]; x > 0 && wider > usual {
+		if x := rate[0][row]; x > 0 && wider > usual+rounding {
 			variance := float64(x * x * (float64(wider*wider) - float64(usual*usual)))
 			below, above := x-rate[1][row], rate[2][row]-x
 			rate[1][row] = max(0, x-math.Sqrt(float64(below*below)+variance))
 			rate[2][row] = x + math.Sqrt(float64(above*above)+variance)
 		}
 	}
-	return rate
 }
 
-// fromPerTrial converts a counter's rate per trial to a unit that holds the given number of trials. In a row whose
-// writes per trial vary too much for that, a positive rate gets no limits.
+// fromPerTrial converts a counter's rate per trial to a unit that holds the given number of trials.
 func fromPerTrial(f frame.Frame, counter string, trials func(row int) float64) [][]float64 {
 	rate := rateOf(f, counter+"_per_trial")
 	if rate == nil {
 		return nil
 	}
-	uneven := unevenRows(f)
 	for row := range f.Rows() {
 		factor := trials(row)
 		if math.IsInf(factor, 0) { // there was no write
 			factor = math.NaN()
-		}
-		if uneven[row] && rate[0][row] > 0 {
-			rate[1][row], rate[2][row] = math.NaN(), math.NaN()
 		}
 		for _, cells := range rate {
 			cells[row] *= factor
 		}
 	}
 	return rate
-}
-
-// unevenRows marks the rows in which late writes are clearly less precise per write than per trial. That happens if
-// long holds are finished, because the number of writes then varies with them.
-func unevenRows(f frame.Frame) []bool {
-	uneven := make([]bool, f.Rows())
-	perSent, perTrial := rateOf(f, "unlocked_applied_per_million"), rateOf(f, "unlocked_applied_per_trial")
-	if perSent == nil || perTrial == nil {
-		return uneven
-	}
-	for row := range uneven {
-		width := func(rate [][]float64) float64 { return (rate[2][row] - rate[1][row]) / rate[0][row] }
-		uneven[row] = width(perSent) > float64(1.1*width(perTrial))
-	}
-	return uneven
 }
 
 // withRate adds the columns of a counter's rate, unless the table lacks their sources.
