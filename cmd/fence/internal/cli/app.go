@@ -32,16 +32,17 @@ type App struct {
 	MaxTrials  int                   // limits the default numbers of trials
 	DPI        int                   // replaces the resolution of the report's figures
 
-	meter      *meter            // of the progress shown last
-	running    atomic.Bool       // trials are running
-	printed    atomic.Bool       // something went to standard output
-	unfinished outfile.Tracker   // of what is half written
-	quiet      bool              // no remarks and no progress
-	strict     bool              // an Unknown verdict has an exit code of its own
-	inputs     *infile.Guard     // records the files that the command reads
-	outputs    *outputs          // nil unless -o is given several times
-	caveats    []evidence.Caveat // of the result
-	commands   []string          // such as "fence run"
+	meter        *meter            // of the progress shown last
+	running      atomic.Bool       // trials are running
+	printed      atomic.Bool       // something went to standard output
+	unfinished   outfile.Tracker   // of what is half written
+	quiet        bool              // no remarks and no progress
+	strict       bool              // an Unknown verdict has an exit code of its own
+	inputs       *infile.Guard     // records the files that the command reads
+	outputs      *outputs          // nil unless -o is given several times
+	caveats      []evidence.Caveat // of the result
+	shownCaveats int               // how many of them a screen has shown
+	commands     []string          // such as "fence run"
 }
 
 // Say writes a line to standard error. On a terminal it is wrapped.

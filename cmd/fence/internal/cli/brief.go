@@ -42,7 +42,9 @@ func (o *Output) WantsBrief() bool {
 // WriteBrief writes the brief form and commits it.
 func (o *Output) WriteBrief(b *document.Brief) error {
 	b.Command, o.briefed = o.App.CommandLine(), true
-	b.Caveats = o.caveats(nil)
+	o.collectCaveats(nil)
+	o.markCaveatsShown()
+	b.Caveats = o.caveatLines()
 	w := o.w
 	if !o.IsFile() { // a Brief escapes its texts itself, and printer would escape its colours too
 		w = o.App.Stdout

@@ -21,10 +21,10 @@ func (a *App) Warn(texts ...string) {
 
 // remarkCaveats prints the caveats that no screen has shown, with their remedies, and empties the list.
 func (a *App) remarkCaveats() {
-	for _, c := range a.caveats {
+	for _, c := range a.caveats[a.shownCaveats:] {
 		a.Remark("warning: %s", c)
 	}
-	a.caveats = nil
+	a.caveats, a.shownCaveats = nil, 0
 }
 
 // TakeCaveats makes the writers add the caveats of a frame. It returns the frame without them, so that no caption
@@ -38,32 +38,37 @@ func (o *Output) TakeCaveats(f frame.Frame, shown ...string) frame.Frame {
 	return evidence.WithoutCaveats(f)
 }
 
-// caveats returns the sentences for an output that shows some columns of the result, or nil for the usual ones. Only
-// text on standard output includes the remedies, so other outputs leave the list to standard error too.
-func (o *Output) caveats(columns []string) []string {
-	a := o.App
+// collectCaveats adds the caveats of some columns of the result to the list. nil selects the columns that are shown.
+func (o *Output) collectCaveats(columns []string) {
 	if columns == nil {
 		columns = o.shown
 	}
 	if columns == nil {
 		columns = o.result.Shown()
 	}
-	a.caveats = sliceutil.Distinct(append(a.caveats, caveats.Of(o.result, columns)...))
-	all := a.caveats
-	if o.IsData() || IsPicture(o.format) {
-		return evidence.Facts(all)
-	}
-	isScreen := o.form() == "txt" && !o.IsFile()
-	if isScreen {
-		a.caveats = nil
-	}
-	// A label comes first, so a fact that begins with the name of a parameter keeps its spelling.
-	return sliceutil.Map(all, func(c evidence.Caveat) string {
-		if isScreen {
-			return textutil.Sentences(c.Fact, c.Remedy) + "."
+	o.App.caveats = sliceutil.Distinct(append(o.App.caveats, caveats.Of(o.result, columns)...))
+}
+
+// isScreen reports whether the output is text on standard output. Only that includes the remedies.
+func (o *Output) isScreen() bool { return o.form() == "txt" && !o.IsFile() }
+
+// caveatLines returns the list for a text. A label precedes each line, so a fact keeps its first letter, which may be
+// that of a parameter.
+func (o *Output) caveatLines() (lines []string) {
+	for _, c := range o.App.caveats {
+		if !o.isScreen() {
+			c.Remedy = ""
 		}
-		return c.Fact + "."
-	})
+		lines = append(lines, textutil.Sentences(c.Fact, c.Remedy)+".")
+	}
+	return lines
+}
+
+// markCaveatsShown keeps standard error from repeating the caveats that a screen has shown.
+func (o *Output) markCaveatsShown() {
+	if o.isScreen() {
+		o.App.shownCaveats = len(o.App.caveats)
+	}
 }
 
 // withCaveats adds the caveats to the end of a text for people. It leaves logs and other input formats unchanged.
@@ -72,7 +77,9 @@ func (o *Output) withCaveats(text string) (string, error) {
 	if !slices.Contains([]string{"txt", "md", "tex", "html"}, form) {
 		return text, nil
 	}
-	warnings := document.Warnings(o.caveats(nil))
+	o.collectCaveats(nil)
+	o.markCaveatsShown()
+	warnings := document.Warnings(o.caveatLines())
 	if len(warnings) == 0 {
 		return text, nil
 	}

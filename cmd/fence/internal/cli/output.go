@@ -16,6 +16,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/outfile"
 	"fence/internal/display"
+	"fence/internal/evidence"
 	"fence/internal/input/infile"
 	"fence/internal/input/textfile"
 	"fence/internal/lazyregexp"
@@ -196,7 +197,8 @@ func (o *Output) Close() {
 // Commit writes the .meta.json file if the format has one, and moves the files into place.
 func (o *Output) Commit(from views.Origin, rows frame.Schema) error {
 	if o.IsData() {
-		from.Caveats = o.caveats(o.result.Columns())
+		o.collectCaveats(o.result.Columns())
+		from.Caveats = evidence.Facts(o.App.caveats)
 	}
 	if o.meta == nil {
 		return o.commitAlone()

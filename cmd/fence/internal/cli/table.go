@@ -35,7 +35,9 @@ func (o *Output) WriteRows(from views.Origin, f frame.Frame, show func(frame.Fra
 			parts := captions.Of(f, t.Columns...)
 			t.InPaper = textutil.Paragraph(parts.ForTable(f, t.Columns), parts.Doubts)
 		}
-		t.Caveats = o.caveats(slices.Concat(t.Columns, o.shown))
+		o.collectCaveats(slices.Concat(t.Columns, o.shown))
+		o.markCaveatsShown()
+		t.Caveats = o.caveatLines()
 		d := document.Of(t)
 		if o.format != "tex" {
 			d.Add(closing...)
