@@ -38,7 +38,7 @@ func OfGrid(combinations []fencekit.Experiment, rows frame.Frame) Record {
 			}
 		}
 	}
-	if end := combinations[0].Params.End; end == lease.EndFinish { // it is no parameter, and all rows share it
+	if end := combinations[0].Params.End; end != lease.EndAuto { // it is no parameter, and all rows share it
 		s.add("end", encode(end))
 	}
 	s.dropUnstored(membersOf(encode(&combinations[0].Params)))
