@@ -232,3 +232,12 @@ func driftFrame(kinds []driftRow, rows []row, of []rowID) frame.Frame {
 	}
 	return frame.Must(frame.New(cols...))
 }
+
+// grantsInTime returns the number of grants before the horizon.
+func grantsInTime(t *lease.Timeline) int64 {
+	n := len(t.Grants)
+	for n > 0 && t.Grants[n-1].At >= t.Schedule.Params.Horizon {
+		n--
+	}
+	return int64(n)
+}

@@ -31,9 +31,9 @@ func ExampleCompare() {
 	// Output:
 	// 150 trials (seeds 1 to 150) used default parameters; fence 0.7.0
 	// posture      sent  aborted  unlocked_applied  work_destroyed  both_held
-	// unprotected  3798        0              1036             586       1506
-	// check        2836      962                74              11       1506
-	// fencing      3798        0               408               0       1506
+	// unprotected  3946        0              1144             662       1597
+	// check        2880     1066                78              15       1597
+	// fencing      3946        0               435               0       1597
 }
 
 func ExampleCompare_intervals() {
@@ -46,8 +46,8 @@ func ExampleCompare_intervals() {
 	// Output:
 	// 150 trials (seeds 1 to 150) used margin 500ms; fence 0.7.0
 	// posture        abort_pct  abort_pct_low  abort_pct_high  work_destroyed_diff  work_destroyed_diff_low  work_destroyed_diff_high
-	// unprotected         0.00           0.00          0.0790                    -                        -                         -
-	// check+fencing      35.26          33.78         36.7262               -3.907                   -4.105                    -3.709
+	// unprotected         0.00            0.0          0.0760                    -                        -                         -
+	// check+fencing      36.77           35.3         38.2448               -4.413                   -4.622                    -4.204
 }
 
 func ExampleSources() {
@@ -60,16 +60,16 @@ func ExampleSources() {
 	// sources  posture      aborted  unlocked_applied  work_destroyed
 	// none     unprotected        0                 0               0
 	// none     check              0                 0               0
-	// pauses   unprotected        0              1005             586
-	// pauses   check            981                24              12
+	// pauses   unprotected        0              1113             660
+	// pauses   check           1085                28              16
 	// steps    unprotected        0                 0               0
 	// steps    check              0                 0               0
-	// delay    unprotected        0                58               0
-	// delay    check              0                58               0
+	// delay    unprotected        0                59               0
+	// delay    check              0                59               0
 	// drift    unprotected        0                 0               0
 	// drift    check              0                 0               0
-	// all      unprotected        0              1036             586
-	// all      check            962                74              11
+	// all      unprotected        0              1144             662
+	// all      check           1066                78              15
 }
 
 func ExampleMarginSweep() {
@@ -80,14 +80,14 @@ func ExampleMarginSweep() {
 	// Output:
 	// 80 trials (seeds 1 to 80) used default parameters; fence 0.7.0
 	// margin_ms  abort_pct  unlocked_applied  work_destroyed  both_held
-	//         0      26.78                40               4        857
-	//       250      29.58                24               4        857
-	//       500      36.96                15               3        857
-	//      1000      49.73                10               3        857
-	//      1500      63.84                 8               2        857
-	//      2000      79.10                 5               1        857
-	//      2250      86.78                 5               1        857
-	//      2500      94.41                 3               1        857
+	//         0      28.16                41               5        899
+	//       250      30.85                25               5        899
+	//       500      38.15                16               4        899
+	//      1000      50.74                11               4        899
+	//      1500      64.63                 9               3        899
+	//      2000      79.63                 6               1        899
+	//      2250      87.12                 6               1        899
+	//      2500      94.57                 3               1        899
 }
 
 // A margin just above what a slow clock loses on a lease absorbs it; no such margin is above a step.
@@ -108,10 +108,10 @@ func ExampleDrift() {
 	// Output:
 	// 2,000 trials (seeds 1 to 2000) used default parameters; fence 0.7.0; every row sets its own sources, drift and margin
 	// sources       drift_ppm  margin_ms  aborted  sent_over
-	// pauses,drift     -10000          0    13229         11
-	// pauses,drift     -10000         31    13242          0
-	// pauses,steps          0          0    12989        251
-	// pauses,steps          0         31    13016        243
+	// pauses,drift     -10000          0    14568         13
+	// pauses,drift     -10000         31    14583          0
+	// pauses,steps          0          0    14322        259
+	// pauses,steps          0         31    14350        251
 }
 
 func ExampleFailover() {
@@ -122,12 +122,12 @@ func ExampleFailover() {
 	// Output:
 	// 150 trials (seeds 1 to 150) used default parameters; fence 0.7.0
 	// failover   posture  refused  refused_live  same_token  work_destroyed
-	// none       fencing      628             0           0               0
-	// none       strict       628             0           0               0
-	// lossy      fencing     1017           404         375               0
-	// lossy      strict      1506           781           0               0
-	// consensus  fencing      628             0           0               0
-	// consensus  strict       628             0           0               0
+	// none       fencing      709             0           0               0
+	// none       strict       709             0           0               0
+	// lossy      fencing     1097           408         384               0
+	// lossy      strict      1599           792           0               0
+	// consensus  fencing      709             0           0               0
+	// consensus  strict       709             0           0               0
 }
 
 func ExampleControl() {
@@ -138,9 +138,9 @@ func ExampleControl() {
 	// Output:
 	// 240 trials (seeds 1 to 240) used default parameters; fence 0.7.0
 	// posture      trials  seeds_differing  schedules_differing  both_held  identical
-	// unprotected     240                0                    0       2426  true
-	// check           240                0                    0       2426  true
-	// fencing         240                0                    0       2426  true
+	// unprotected     240                0                    0       2572  true
+	// check           240                0                    0       2572  true
+	// fencing         240                0                    0       2572  true
 }
 
 func ExampleGrid() {
@@ -153,9 +153,9 @@ func ExampleGrid() {
 	// Output:
 	// 150 trials (seeds 1 to 150) used default parameters. The rows differ in lease (3s, 10s) and pause (uniform(1s,17s), lognormal(20ms,1.2)). The work takes 390ms to 2.85s with a 3s lease and 1.3s to 9.5s with a 10s lease; fence 0.7.0
 	// lease_ms  pause                posture  abort_pct  work_destroyed
-	//     3000  uniform(1s,17s)      check      25.3291              11
-	//     3000  lognormal(20ms,1.2)  check       0.0631               0
-	//    10000  uniform(1s,17s)      check      19.3478               1
+	//     3000  uniform(1s,17s)      check      27.0147              15
+	//     3000  lognormal(20ms,1.2)  check       0.0621               0
+	//    10000  uniform(1s,17s)      check      20.9951               1
 	//    10000  lognormal(20ms,1.2)  check       0.0000               0
 }
 
@@ -167,12 +167,12 @@ func ExampleTrials() {
 	// Output:
 	// 2 trials (seeds 1 to 2) used default parameters; fence 0.7.0
 	// seed  posture      sent  aborted  work_destroyed  refused
-	//    1  unprotected    25        0               3        0
-	//    1  check          22        3               0        0
-	//    1  fencing        25        0               0        3
-	//    2  unprotected    27        0               4        0
-	//    2  check          19        8               0        0
-	//    2  fencing        27        0               0        4
+	//    1  unprotected    27        0               4        0
+	//    1  check          23        4               0        0
+	//    1  fencing        27        0               0        4
+	//    2  unprotected    28        0               4        0
+	//    2  check          19        9               0        0
+	//    2  fencing        28        0               0        4
 }
 
 func ExampleEachTrial() {
@@ -187,7 +187,7 @@ func ExampleEachTrial() {
 	})
 	fmt.Println(unharmed, "of", n, err)
 	// Output:
-	// 2 of 1000 <nil>
+	// 1 of 1000 <nil>
 }
 
 func ExampleTop() {
@@ -198,9 +198,9 @@ func ExampleTop() {
 	// Output:
 	// the 3 seeds with the highest work_destroyed; 1,000 trials (seeds 1 to 1000) used default parameters; fence 0.7.0
 	// seed  posture      work_destroyed
-	//  217  unprotected               8
-	//  396  unprotected               8
-	//  439  unprotected               8
+	//  239  unprotected               9
+	//  503  unprotected               9
+	//  904  unprotected               9
 }
 
 func ExampleExplain() {
@@ -309,5 +309,5 @@ func ExampleGridWith() {
 	// Output:
 	// margin_ms  trials  precise  work_destroyed_diff
 	//         0    4096  true                       -
-	//      1000    8192  true                -0.04272
+	//      1000    7168  true                -0.04736
 }

@@ -23,12 +23,12 @@ func ExampleExchange() {
 	// 80 trials (seeds 1 to 80) used default parameters; fence 0.7.0
 	// from_ms  margin_ms  more_aborted  fewer_unlocked  aborts_per_unlocked
 	//       0        250            56              16                3.500
-	//     250        500           148               9               16.444
-	//     500       1000           256               5               51.200
-	//    1000       1500           283               2              141.500
-	//    1500       2000           306               3              102.000
-	//    2000       2250           154               0                    -
-	//    2250       2500           153               2               76.500
+	//     250        500           152               9               16.889
+	//     500       1000           262               5               52.400
+	//    1000       1500           289               2              144.500
+	//    1500       2000           312               3              104.000
+	//    2000       2250           156               0                    -
+	//    2250       2500           155               3               51.667
 }
 
 func TestExchangeAddsUpToTheSweep(t *testing.T) {

@@ -18,7 +18,7 @@ func ExampleExperiment_Log() {
 		return
 	}
 	fmt.Println(log.Header.Posture, len(log.Events), "events; the first:", log.Events[0].String())
-	// Output: fencing 209 events; the first: 3648.766547 | C2 | request | lock=L hold=C2.0
+	// Output: fencing 213 events; the first: 3648.766547 | C2 | request | lock=L hold=C2.0
 }
 
 func TestLogIsThatOfTheTrial(t *testing.T) {

@@ -232,7 +232,7 @@ var parameters = []Parameter{
 		func(p *lease.Params) *int { return &p.Clients }),
 	durationParameter("lease", "lease", "how long the lock service keeps a lease that is not released",
 		func(p *lease.Params) *time.Duration { return &p.Lease }),
-	durationParameter("horizon", "horizon", "end of a trial; attempts that end later are not counted",
+	durationParameter("horizon", "horizon", "length of a trial; attempts that begin later are not counted",
 		func(p *lease.Params) *time.Duration { return &p.Horizon }),
 	durationParameter("margin", "margin",
 		"safety margin of the expiry check: a client sends a write only if it believes that more than this is left of its lease",

@@ -31,8 +31,8 @@ func ExampleDrift() {
 	// All bars share one linear scale.
 	// They show writes that pass the expiry check although the lease is over.
 	// Confidence intervals are in parentheses.
-	// If the clock is slow by 10,000 ppm and there is no margin, the count is 4 (1 to 10).
+	// If the clock is slow by 10,000 ppm and there is no margin, the count is 5 (2 to 12).
 	// If the clock is slow by 10,000 ppm and the margin is 31 ms, the count is 0.
-	// If the clock steps back and there is no margin, the count is 124 (102 to 146).
-	// If the clock steps back and the margin is 31 ms, the count is 120 (98 to 143).
+	// If the clock steps back and there is no margin, the count is 127 (105 to 149).
+	// If the clock steps back and the margin is 31 ms, the count is 123 (101 to 145).
 }

@@ -26,5 +26,5 @@ func ExampleHistogram() {
 	}
 	fmt.Println(figure.Alt)
 	// Output:
-	// The histogram shows “unlocked writes applied in a trial”. It has 12 bins from −0.5 to 11.5. It uses one bin for each whole number. The series “unprotected” has 150 values, from 1 to 11. Its median is 7. Its highest bin, 7.5 to 8.5, has 32 values. The series “check” has 150 values, from 0 to 3. Its median is 0. Its highest bin, −0.5 to 0.5, has 90 values. The series “fencing” has 150 values, from 0 to 7. Its median is 3. Its highest bin, 2.5 to 3.5, has 41 values.
+	// The histogram shows “unlocked writes applied in a trial”. It has 13 bins from −0.5 to 12.5. It uses one bin for each whole number. The series “unprotected” has 150 values, from 2 to 12. Its median is 8. Its highest bin, 7.5 to 8.5, has 30 values. The series “check” has 150 values, from 0 to 3. Its median is 0. Its highest bin, −0.5 to 0.5, has 89 values. The series “fencing” has 150 values, from 0 to 7. Its median is 3. Its highest bin, 2.5 to 3.5, has 37 values.
 }

@@ -38,23 +38,23 @@ func ExampleMargin() {
 	// from 0 to 2.5 s.
 	// The lease lasts 3 s.
 	// As the margin grows,
-	// the share of writes stopped goes from 26 % to 94 %.
+	// the share of writes stopped goes from 28 % to 94 %.
 	// As the margin grows,
-	// the share of writes that destroy newer work goes from 0.43 % to 0.020 %.
+	// the share of writes that destroy newer work goes from 0.51 % to 0.019 %.
 	// With no protection,
 	// the share of writes stopped is 0 %.
 	// With no protection,
-	// the share of writes that destroy newer work is 16 %.
+	// the share of writes that destroy newer work is 17 %.
 	// With fencing,
-	// the share of writes stopped is 17 %.
+	// the share of writes stopped is 19 %.
 	// With fencing,
-	// the share of writes that destroy newer work is 0 % (none of the 10,084 writes).
+	// the share of writes that destroy newer work is 0 % (none of the 10,469 writes).
 	// The shaded area shows aborted writes that would have been in time.
-	// They are 66 % of all attempts at the largest margin.
+	// They are 64 % of all attempts at the largest margin.
 	// At the chosen margin of 500 ms,
-	// the share of writes stopped is 36 %.
+	// the share of writes stopped is 37 %.
 	// At the chosen margin of 500 ms,
-	// the share of writes that destroy newer work is 0.35 %.
+	// the share of writes that destroy newer work is 0.41 %.
 	// Marks show the margins of Redlock 32 ms,
 	// CockroachDB clock 100 ms,
 	// CockroachDB 500 ms,

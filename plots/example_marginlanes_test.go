@@ -50,7 +50,7 @@ func ExampleMarginLanes_Figure() {
 	// Client 1 checks its lease at 22.53 s, with 1.252 s left.
 	// The outcome is “good write aborted”.
 	// The lane “Store” says “newer work saved” at 19.48 s.
-	// In 150 trials: 63 % of all writes aborted, 5 writes destroy newer work.
+	// In 150 trials: 64 % of all writes aborted, 7 writes destroy newer work.
 }
 
 func init() {

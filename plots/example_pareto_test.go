@@ -28,5 +28,5 @@ func ExamplePareto() {
 	}
 	fmt.Println(figure.Alt)
 	// Output:
-	// The x axis shows the cost, “writes aborted (%)”. The y axis shows the risk, “unlocked writes applied per trial”. The frontier of best trade-offs has 7 points. The point “0 s” has a cost of 26 and a risk of 0.425. The point “0.25 s” has a cost of 28.7 and a risk of 0.225. The point “0.5 s” has a cost of 35.7 and a risk of 0.175. The point “1 s” has a cost of 48.8 and a risk of 0.125. The point “1.5 s” has a cost of 62.8 and a risk of 0.1. The point “2 s” has a cost of 79.9 and a risk of 0.05. The point “2.5 s” has a cost of 94.1 and a risk of 0.025. These points are worse than one on the frontier: 2.25 s.
+	// The x axis shows the cost, “writes aborted (%)”. The y axis shows the risk, “unlocked writes applied per trial”. The frontier of best trade-offs has 7 points. The point “0 s” has a cost of 27.5 and a risk of 0.425. The point “0.25 s” has a cost of 30 and a risk of 0.225. The point “0.5 s” has a cost of 37 and a risk of 0.175. The point “1 s” has a cost of 50 and a risk of 0.125. The point “1.5 s” has a cost of 63.7 and a risk of 0.1. The point “2 s” has a cost of 80.4 and a risk of 0.05. The point “2.5 s” has a cost of 94.3 and a risk of 0.025. These points are worse than one on the frontier: 2.25 s.
 }

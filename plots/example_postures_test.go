@@ -29,13 +29,13 @@ func ExamplePostures() {
 	fmt.Println(strings.NewReplacer(". ", ".\n", "; ", ";\n").Replace(figure.Alt))
 	// Output:
 	// The chart has one stacked bar for each kind of protection.
-	// Its heading is “What becomes of 427 writes that would arrive without a lease”.
-	// With no protection, 243 of these writes destroy newer work (confidence interval 224 to 262).
-	// The store also applies 184 writes harmlessly.
-	// With expiry check, 4 of these writes destroy newer work (confidence interval 1 to 10).
+	// Its heading is “What becomes of 470 writes that would arrive without a lease”.
+	// With no protection, 276 of these writes destroy newer work (confidence interval 256 to 296).
+	// The store also applies 194 writes harmlessly.
+	// With expiry check, 5 of these writes destroy newer work (confidence interval 2 to 12).
 	// The store also applies 27 writes harmlessly.
-	// Clients abort 396 writes.
+	// Clients abort 438 writes.
 	// With fencing, none of these writes destroys newer work.
-	// The store also applies 167 writes harmlessly.
-	// The store refuses 260 writes.
+	// The store also applies 175 writes harmlessly.
+	// The store refuses 295 writes.
 }

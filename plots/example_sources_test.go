@@ -32,8 +32,8 @@ func ExampleSources() {
 	// All bars share one linear scale.
 	// Confidence intervals are in parentheses.
 	// Panel 1 has the heading “writes that destroy newer work”.
-	// With pauses and with no protection, the count is 241 (222 to 260).
-	// With pauses and with expiry check, the count is 4 (1 to 10).
+	// With pauses and with no protection, the count is 271 (250 to 292).
+	// With pauses and with expiry check, the count is 5 (2 to 12).
 	// With pauses and with fencing, the count is 0.
 	// With delay and with no protection, the count is 0 (0 to 3).
 	// With delay and with expiry check, the count is 0 (0 to 3).
@@ -44,7 +44,7 @@ func ExampleSources() {
 	// With clock drift and with no protection, the count is 0 (0 to 3).
 	// With clock drift and with expiry check, the count is 0 (0 to 3).
 	// With clock drift and with fencing, the count is 0.
-	// With the combined faults and with no protection, the count is 243 (224 to 262).
-	// With the combined faults and with expiry check, the count is 4 (1 to 10).
+	// With the combined faults and with no protection, the count is 276 (256 to 296).
+	// With the combined faults and with expiry check, the count is 5 (2 to 12).
 	// With the combined faults and with fencing, the count is 0
 }

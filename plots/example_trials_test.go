@@ -25,5 +25,5 @@ func ExampleTrials() {
 	}
 	fmt.Println(figure.Title)
 	// Output:
-	// With no protection, nearly every trial destroys work
+	// With no protection, every trial destroys work
 }

@@ -58,6 +58,12 @@ func barLengths(t *testing.T, figure *plots.Figure, ink color.NRGBA) []float64 {
 }
 
 func TestComparisonDividesTheUnlockedWrites(t *testing.T) {
+	comparison := func(change func(*fencekit.Experiment)) frame.Frame { // with the released numbers
+		return comparison(func(e *fencekit.Experiment) {
+			e.Params.End = lease.EndCut
+			change(e)
+		})
+	}
 	all := comparison(allWithMargin)
 	check := frame.Must(frame.Where(all, "posture", func(name string) bool { return name == "check" }))
 	for _, c := range []struct {

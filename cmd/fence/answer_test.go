@@ -61,19 +61,21 @@ func TestCommandsBeginWithTheirAnswer(t *testing.T) {
 		"compare --trials 10": "10 trials are too few to tell an " +
 			"expiry check from fencing. Try --trials 1000.",
 		"compare --trials 1": "One trial is too few to tell no protection from fencing.",
-		"compare --rmw": "Every posture loses updates: check " +
+		"compare --rmw --end cut": "Every posture loses updates: check " +
 			"31, fencing 163, unprotected 936. To fence",
 		"compare --rmw --postures all": "Only validation stops all the damage in these 150 trials.",
-		"compare --failover lossy": "Every posture overwrites newer " +
+		"compare --failover lossy --end cut": "Every posture overwrites newer " +
 			"work: check 22, fencing 68, unprotected 609.",
-		"compare --postures check":        "Newer work is destroyed 11 times with a check.",
-		"compare --horizon 1ms --end cut": "No client attempts a write",
-		"sources --wide":                  "When each fault is tested alone, only pauses destroy newer work.",
-		"sources --trials 1":              "One trial is too few to tell which faults cause the damage.",
+		"compare --postures check --end cut": "Newer work is destroyed 11 times with a check.",
+		"compare --horizon 1ms --end cut":    "No client attempts a write",
+		"sources --wide":                     "When each fault is tested alone, only pauses destroy newer work.",
+		"sources --trials 1":                 "One trial is too few to tell which faults cause the damage.",
 		"sources --rmw": "When each fault is tested alone, " +
 			"only pauses and network delay lose updates.",
-		"margin --trials 80":                   "80 trials are too few to show whether a margin reduces the damage.",
-		"margin --trials 100 --margins 1s":     "A margin of 1 s aborts 49 % of the writes.",
+		"margin --trials 80": "80 trials " +
+			"are too few to show whether a margin reduces the damage.",
+		"margin --trials 100 --margins 1s --end cut": "A margin " +
+			"of 1 s aborts 49 % of the writes.",
 		"margin --trials 1000 --margins 1s,0s": "No margin up to 1 s stops all the damage.",
 		"drift --trials 100":                   "100 trials are too few to show that a margin absorbs clock drift.",
 		"failover -f md":                       "A failover that loses tokens breaks fencing.",
@@ -114,21 +116,22 @@ func TestAnswersClaimNoMoreThanTheirTables(t *testing.T) {
 func TestScreensHideNoDamage(t *testing.T) {
 	testenv.Slow(t)
 	for line, want := range map[string]string{
-		"grid --vary rmw=false,true":                          "with fencing and rmw true, an update is lost 163 times",
+		"grid --vary rmw=false,true --end cut": "with fencing " +
+			"and rmw true, an update is lost 163 times",
 		"margin --postures check+fencing,check --trials 2000": "No margin stops all the damage",
 		"margin --trials 2000 --margins 0s..2s/50ms":          " 2.00 s ",
-		"atomicity crashes":                                   "Made by:",
-		"margin --trials 5":                                   "5 trials are too few",
-		"margin --trials 2000 --margins 0s,9s":                "Only a margin that aborts every write",
-		"compare --postures unprotected,check --trials 5":     "5 trials are too few",
-		"compare --margin 10s":                                "aborts every write",
-		"failover --trials 1":                                 "One trial is too few",
-		"drift --clock monotonic --trials 3000":               "even without a margin",
-		"explain --seed 3 --failover lossy --posture fencing": "Token 12 was granted twice",
-		"grid --vary gap=1s,2s --versus gap:1s --clients 1":   "no row differs from gap 1 s",
-		"grid --vary margin=0s,1s --versus margin:0s":         "too few trials to tell whether",
-		"control --early-release":                             "do not all face the same races",
-		"compare --pauses ../../data/drawn-pauses.csv":        "drawn-pauses.csv",
+		"atomicity crashes":                                     "Made by:",
+		"margin --trials 5":                                     "5 trials are too few",
+		"margin --trials 2000 --margins 0s,9s":                  "Only a margin that aborts every write",
+		"compare --postures unprotected,check --trials 5":       "5 trials are too few",
+		"compare --margin 10s":                                  "aborts every write",
+		"failover --trials 1":                                   "One trial is too few",
+		"drift --clock monotonic --trials 3000":                 "even without a margin",
+		"explain --seed 3 --failover lossy --posture fencing":   "Token 12 was granted twice",
+		"grid --vary gap=1s,2s --versus gap:1s --clients 1":     "no row differs from gap 1 s",
+		"grid --vary margin=0s,1s --versus margin:0s --end cut": "too few trials to tell whether",
+		"control --early-release":                               "do not all face the same races",
+		"compare --pauses ../../data/drawn-pauses.csv":          "drawn-pauses.csv",
 	} {
 		Mentions(t, MustRun(t, Words(line+" --brief")...), want)
 	}

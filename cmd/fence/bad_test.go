@@ -162,16 +162,17 @@ func TestBadInput(t *testing.T) {
 		{"audit truncated.log -f csv", `format = "csv"`},
 		// Windows of a drawing.
 		{"lanes --from 20s --to 10s", "to = 10s: must be after from = 20s"},
-		{"lanes --from 500s", "from = 500s: must be before the horizon 2m0s"},
-		{"lanes --from 120s", "from = 120s: must be before the horizon 2m0s"},
+		{"lanes --from 500s", "from = 500s: must be before the end of the trial"},
+		{"lanes --from 120s --end cut", "from = 120s: must be before the end of the trial"},
 		{"lanes --from soon", `from = "soon"`},
 		{"lanes --to -1s", `to = "-1s"`},
 		{"lanes --width 3", "width = 3: must be"},
 		{"lanes --from 1s -f log", "--from, --to and --width apply only to drawings"},
 		{"lanes --width 5in", "width = 5in: must be 0 or within [40, 10000] columns for text; " +
 			"lengths such as 5in apply only to pictures"},
-		{"lanes --from 500s -o x.svg", "from = 500s: must be before the horizon 2m0s"},
-		{"lanes --from 100s --to 130s -o x.svg", "to = 130s: is after the end of the trial, which is 2m0s long"},
+		{"lanes --from 500s -o x.svg", "from = 500s: must be before the end of the trial"},
+		{"lanes --from 100s --to 130s -o x.svg --end cut",
+			"to = 130s: is after the end of the trial, which is 2m0s long"},
 		{"lanes --from 20s --to 10s -o x.png", "to = 10s: must be after from = 20s"},
 		// Pictures.
 		{"compare -f gif", `format = "gif": must be one of table, csv, json, md, html, tex, png, svg, pdf, eps`},

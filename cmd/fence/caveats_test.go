@@ -183,7 +183,7 @@ const (
 // knownCaveats lists results with a phrase of their caveat, in lower case.
 var knownCaveats = []struct{ line, phrase string }{
 	{"compare --sampling rare --trials 200", "far into their tails"},
-	{"compare --lease 10s", "of the unlocked writes are not counted"},
+	{"compare --end cut", "horizon are not counted"},
 	{"compare --horizon 10s", "too short to measure"},
 	{"compare --margin 1s --postures unprotected", "margin has no effect"},
 	{"margin --margins 0s,4s", "every check aborts"},
@@ -193,7 +193,7 @@ var knownCaveats = []struct{ line, phrase string }{
 	{"grid --vary margin=0s,1s --vary clients=2,3 --precision work_destroyed:1%", "precision was not reached"},
 	{"grid --vary margin=1s,6s,7s,8s --vary clients=2,3", "every check aborts"},
 	{"grid --vary lease=3s,10s --vary clients=2,3", "work grows with the lease"},
-	{heatOfDestroyedWork, "% of the damage"},
+	{heatOfDestroyedWork + " --end cut", "horizon are not counted"},
 	{"advise --lease 10s --deadline 9s --retry 2s --pauses data/drawn-pauses.csv", "cut off, two replicas can lead"},
 	{"advise --preset patroni --outages 60s", "on zookeeper, two replicas can lead"},
 	{leadOfKubernetes + "--set lease=10s --set deadline=9s", "two replicas can lead"},
@@ -225,20 +225,13 @@ func TestKnownCaveatsAppearOnceInEveryFormat(t *testing.T) {
 	}
 }
 
-// A picture shows one measure. A data file has all, and states the largest of their biases.
-func TestTheBiasIsThatOfTheMeasuresShown(t *testing.T) {
-	for form, want := range map[string]string{"svg": " 7 %", "csv": " 11 %", "json": " 11 %"} {
-		Mentions(t, saveQuietly(t, heatOfDestroyedWork, form), want+" of the damage")
-	}
-}
-
 func TestStudySavesCaveatsOnceInEveryFormat(t *testing.T) {
 	for phrase, table := range map[string]study.Table{
 		"every check aborts":        study.Sweep("margin=1s,6s", "trials=20"),
 		"far into their tails":      study.Sweep("margin=0s,1s", "sampling=rare", "trials=200"),
 		"precision was not reached": study.Sweep("margin=0s,1s", "precision=work_destroyed:1%", "trials=20"),
 		"work grows with the lease": study.Sweep("margin=0s,1s", "lease=3s,10s", "postures=check", "trials=20"),
-		"is not counted":            study.Sweep("margin=0s,1s", "lease=10s", "trials=20"),
+		"are not counted":           study.Sweep("margin=0s,1s", "end=cut", "trials=20"),
 		"two replicas can lead": study.SweepFamily(&locks.Family, "algorithm=kubernetes", "lead=1m", "lease=10s",
 			"deadline=9s", "check=clock", "margin=0s,1s", "runs=2"),
 	} {
@@ -266,11 +259,11 @@ func TestStudySavesCaveatsOnceInEveryFormat(t *testing.T) {
 func TestCaveatsConcernWhatIsShown(t *testing.T) {
 	t.Chdir(Checkout)
 	for _, c := range []struct{ line, form, phrase string }{
-		{"compare", "brief", "% of the damage"},
-		{"compare", "svg", "% of the damage"},
-		{"compare --sources delay", "md", "% of the damage"},
-		{"compare --end finish", "md", "% of the damage"},
-		{"grid --vary margin=0s,1s --vary clients=2,3 --lease 10s --heat abort_pct", "svg", "not counted"},
+		{"compare", "brief", "horizon are not counted"},
+		{"compare", "svg", "horizon are not counted"},
+		{"compare --sources delay", "md", "horizon are not counted"},
+		{"compare --end finish", "md", "horizon are not counted"},
+		{"grid --vary margin=0s,1s --vary clients=2,3 --horizon 10s --heat abort_pct", "svg", "too short to measure"},
 		{"grid --vary lease=3s,10s --work 2s", "md", "work grows with the lease"},
 		{"grid --vary margin=1s,6s --postures unprotected", "md", "every check aborts"},
 	} {
@@ -296,7 +289,7 @@ func TestTheReportSavesItsCaveats(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "report")
 	MustRun(t, "report", "-q", "-o", dir, "--pause", "exp(100s)", "--end", "cut")
 	for name, form := range map[string]string{"compare.csv": "csv", "report.md": "md", "index.html": "html"} {
-		Mentions(t, savedProse(t, filepath.Join(dir, name), form), "of the unlocked writes are not counted")
+		Mentions(t, savedProse(t, filepath.Join(dir, name), form), "horizon are not counted")
 	}
 }
 

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -121,7 +122,7 @@ func dataRuns() []dataRun {
 		{"audit" + kept + "workers", "json"}, {"audit" + kept + "misspelt.log", "json"},
 		{"audit" + kept + "election.ndjson", "json"},
 		{"audit" + kept + "0.6.0/downtime.log", "json"},
-		{"schedule --sampling rare --seed 1", "json"},
+		{"schedule --sampling rare --seed 1", "json"}, {"control --end cut --trials 3", "csv"},
 		// Which fields of their JSON are null depends on the machine.
 		{"measure clock -d 100ms", "csv"}, {"measure pauses -d 100ms", "csv"},
 	}
@@ -189,6 +190,8 @@ func TestReleasedFieldsStay(t *testing.T) {
 			}
 			lines = append(lines, released.Fields(t, c.args+" "+form, text)...)
 			if beside, err := os.ReadFile(file + ".meta.json"); err == nil {
+				// An empty list does not show the type of its elements. The run with --end cut does.
+				beside = bytes.Replace(beside, []byte(`"caveats": []`), []byte(`"caveats": [""]`), 1)
 				lines = append(lines, released.Fields(t, c.args+" "+form+" meta.json", beside)...)
 			}
 		}

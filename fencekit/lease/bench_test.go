@@ -20,9 +20,16 @@ func perTrial(b *testing.B, p Params, trial func(r *Runner, seed uint64)) {
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N), "ns/trial")
 }
 
-// BenchmarkCompare is one trial of the published experiment: all sources, three postures on one timeline. It is the
+// BenchmarkCompare is one trial of the default experiment: all sources, three postures on one timeline. It is the
 // benchmark that the rivals are raced against.
 func BenchmarkCompare(b *testing.B) {
+	p := Default()
+	p.End = EndFinish
+	perTrial(b, p, func(r *Runner, seed uint64) { r.Trial(seed) })
+}
+
+// BenchmarkCut is BenchmarkCompare without finishing the holds.
+func BenchmarkCut(b *testing.B) {
 	perTrial(b, Default(), func(r *Runner, seed uint64) { r.Trial(seed) })
 }
 

@@ -207,8 +207,8 @@ func TestAFinishedRunIsStoredAndLoggedWhole(t *testing.T) {
 		t.Errorf("the log ends at %v, and the run at %v", last, run.End())
 	}
 	p.End = EndCut
-	if text, _ := json.Marshal(p); bytes.Contains(text, []byte(`"end"`)) {
-		t.Errorf("the parameters of a run that is cut name the rule: %s", text)
+	if text, _ := json.Marshal(p); !bytes.Contains(text, []byte(`"end":"cut"`)) {
+		t.Errorf("the parameters of a run that is cut lack the rule: %s", text)
 	}
 }
 

@@ -138,23 +138,41 @@ func (p *Params) Validate() error {
 
 // Warnings returns one sentence for each setting that is valid but probably unintended.
 func (p *Params) Warnings() []string {
-	var w []string
+	warnings, _ := p.review()
+	return warnings
+}
+
+// Caveats is like [Params.Warnings], but the first line of each text has no values, so that the rows of a table can
+// share it. A second line may give details.
+func (p *Params) Caveats() []string {
+	_, caveats := p.review()
+	return caveats
+}
+
+// review returns each finding in both forms.
+func (p *Params) review() (warnings, caveats []string) {
 	if p.Margin >= p.Lease {
-		unless := ""
+		warning := fmt.Sprintf("margin %v is not below the lease %v: every check aborts", p.Margin, p.Lease)
+		caveat := "the margin is not below the lease, so every check aborts"
 		if p.Sources&Steps != 0 && p.Clock == Wall {
-			unless = ", unless a backward clock step hides how little is left"
+			warning += ", unless a backward clock step hides how little is left"
+			caveat += " unless a clock steps back"
 		}
-		w = append(w, fmt.Sprintf("margin %v is not below the lease %v: every check aborts%s",
-			p.Margin, p.Lease, unless))
+		warnings = append(warnings, warning)
+		caveats = append(caveats, caveat)
 	}
-	if d := p.Work.Of(p.Lease); d.Max() > p.Lease {
-		w = append(w, fmt.Sprintf("work %v can overrun the lease %v without any source of failure", p.Work, p.Lease))
+	left := p.Lease - p.Work.Of(p.Lease).Max()
+	if left < 0 {
+		warnings = append(warnings,
+			fmt.Sprintf("work %v can overrun the lease %v without any source of failure", p.Work, p.Lease))
+		caveats = append(caveats, "work can overrun the lease without any fault")
 	}
-	if left := p.Lease - p.Work.Of(p.Lease).Max(); p.Sources&Pauses != 0 && p.Pause.Max() < left {
-		w = append(w, fmt.Sprintf("no single pause outlasts the lease: the longest lasts %v, "+
+	if p.Sources&Pauses != 0 && p.Pause.Max() < left {
+		warnings = append(warnings, fmt.Sprintf("no single pause outlasts the lease: the longest lasts %v, "+
 			"and at least %v of the lease is left after the work", p.Pause.Max(), left))
+		caveats = append(caveats, "no single pause outlasts the lease\nthe longest lasts "+p.Pause.Max().String())
 	}
-	return w
+	return warnings, caveats
 }
 
 // violations collects the errors of [Params.Validate].

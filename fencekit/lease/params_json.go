@@ -146,12 +146,9 @@ func (j *paramsJSON) params() Params {
 	}
 }
 
-// MarshalJSON writes every parameter, durations and distributions in their text form. It writes End only if that is
-// [EndFinish], since a schedule or a log without it is cut.
+// MarshalJSON writes every parameter, durations and distributions in their text form. It omits End if that is
+// [EndAuto].
 func (p Params) MarshalJSON() ([]byte, error) {
-	if p.End == EndCut {
-		p.End = EndAuto
-	}
 	return json.Marshal(p.stored())
 }
 

@@ -23,6 +23,8 @@ func (sv *Server) canServeFast(s *Schedule) bool {
 func (sv *Server) serveFast(s *Schedule) {
 	p, t := sv.p, sv.t
 	wall := p.Clock == Wall
+	// A Sampler draws clock steps hold by hold. Other schedules already have those before the horizon.
+	sampled := s.drawer != nil && s.drawer.sampler != nil
 	arrived := 0                            // the number of writes that have arrived
 	free := time.Duration(0)                // when the previous lease ended
 	at, pass := time.Duration(-1), int32(0) // of the previous grant
@@ -41,17 +43,16 @@ func (sv *Server) serveFast(s *Schedule) {
 			arrived++
 		}
 		client := clientOf(request.order)
-		if sv.finishing {
-			sv.runOn(s, client, now)
-		} else if s.drawer != nil {
-			s.drawer.attempt(s, int(client))
-		}
+		s.drawHold(client, now)
 		c, k := &s.Clients[client], sv.clients[client].attempt
 		n := int32(len(t.Grants))
 		t.Writes = append(t.Writes, Write{})
 		w := &t.Writes[len(t.Writes)-1]
 		w.Grant, w.Client, w.Token = n, client, int64(n)+1
 		w.place(&c.Attempts[k], now, p)
+		if sv.finishing && (w.Arrive >= p.Horizon || sampled) {
+			sv.runOn(s, client, now)
+		}
 		if wall && len(c.Steps) > 0 {
 			by, next := c.stepped(int(sv.clients[client].step), now, w.Check)
 			w.Believed -= by

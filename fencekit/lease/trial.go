@@ -14,6 +14,10 @@ type Parts struct {
 	Serve func(s *Schedule, aborting bool) *Timeline
 	// Judge replays a timeline under a posture, using the margin in the schedule's parameters. If each is not nil,
 	// Judge calls it as [Fates] does.
+	//
+	// With [EndFinish], the timeline includes holds that are not Counted. Judge need not check that: the Runner calls
+	// it again on parts of the timeline, and subtracts their share. So Judge should report only through its result.
+	// The counters [Grants] and [Attempts] then come from the timeline.
 	Judge func(t *Timeline, posture Posture, each Observer) Counts
 }
 
@@ -110,6 +114,9 @@ func (r *Runner) Run(seed uint64, posture Posture, each Observer) (*Timeline, Co
 
 func (r *Runner) judge(t *Timeline, posture Posture, each Observer) Counts {
 	if r.parts.Judge != nil {
+		if r.params.End == EndFinish && t.Schedule.Params.End == EndFinish {
+			return r.judgeFinished(t, posture, each)
+		}
 		return r.parts.Judge(t, posture, each)
 	}
 	if each != nil {

@@ -111,8 +111,8 @@ func TestAShortCaptionSaysThatWorkGrowsWithTheLease(t *testing.T) {
 }
 
 func TestAFigureSaysThatTheHorizonLowersAllDamage(t *testing.T) {
-	f := Sweep("pause=8s,16s", "trials=20").Plot("pause", "work_destroyed_per_trial")
-	wantAll(t, "the caption", f.Figure().Caption, "Some damage is not counted")
+	f := Sweep("pause=8s,16s", "trials=20", "end=cut").Plot("pause", "work_destroyed_per_trial")
+	wantAll(t, "the caption", f.Figure().Caption, "are not counted")
 	if notes := Stack(f, f).caveats(); len(notes) != 1 {
 		t.Errorf("Save would print %q, want one note", notes)
 	}

@@ -45,27 +45,28 @@ func TestLeasesWithTheDefaultWorkHaveACaveat(t *testing.T) {
 
 func TestACaveatStaysWithItsRowsAndColumns(t *testing.T) {
 	const hourly, yearly = "work_destroyed_per_hour", "work_destroyed_per_year"
-	margins := Sweep("margin=1s,6s", "trials=20")
+	margins, cut := Sweep("margin=1s,6s", "trials=20"), Sweep("end=cut", "trials=20")
+	steps := Sweep("step-every=exp(18s),1h", "trials=20")
 	for name, c := range map[string]struct {
 		table        Table
 		kind, column string
 		want         bool
 	}{
-		"the wide margin":      {margins.Where("margin", "6s"), evidence.Warning, "abort_pct", true},
-		"the narrow margin":    {margins.Where("margin", "1s"), evidence.Warning, "abort_pct", false},
-		"without the check":    {margins.Where("posture", "fencing"), evidence.Warning, "abort_pct", false},
-		"a default rate":       {margins, evidence.Horizon, hourly, true},
-		"a rate per trial":     {margins, evidence.Horizon, "work_destroyed_per_trial", true},
-		"a rate per write":     {margins, evidence.Horizon, "work_destroyed_per_million", true},
-		"a derived rate":       {margins.Select(yearly), evidence.Horizon, yearly, true},
-		"a count of the essay": {margins, evidence.Horizon, "work_destroyed", false},
-		"an exact zero":        {margins.Where("posture", "fencing"), evidence.Horizon, hourly, false},
+		"the wide margin":   {margins.Where("margin", "6s"), evidence.Warning, "abort_pct", true},
+		"the narrow margin": {margins.Where("margin", "1s"), evidence.Warning, "abort_pct", false},
+		"without the check": {margins.Where("posture", "fencing"), evidence.Warning, "abort_pct", false},
+		"a default rate":    {margins, evidence.Horizon, hourly, false},
+		"cut damage":        {cut, evidence.Horizon, "work_destroyed", true},
+		"cut aborts":        {cut, evidence.Horizon, "abort_pct", true},
+		"a rate per trial":  {steps, evidence.Warning, "work_destroyed_per_trial", true},
+		"a rate per write":  {steps, evidence.Warning, "work_destroyed_per_million", true},
+		"a derived rate":    {steps.Select(yearly), evidence.Warning, yearly, true},
+		"an exact zero":     {steps.Where("posture", "fencing"), evidence.Warning, hourly, false},
 	} {
 		if got := hasCaveat(c.table, c.kind, c.column); got != c.want {
 			t.Errorf("%s: got %v, want %v", name, got, c.want)
 		}
 	}
-	steps := Sweep("step-every=exp(18s),1h", "trials=20")
 	for value, want := range map[string]bool{"exp(18s)": false, "1h": true} {
 		if got := hasCaveat(steps.Where("step-every", value), evidence.Warning, "work_destroyed"); got != want {
 			t.Errorf("step-every=%s: got %v, want %v", value, got, want)

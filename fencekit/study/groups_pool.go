@@ -8,6 +8,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/interval"
+	"fence/fencekit/lease"
 	"fence/fencekit/nb"
 	"fence/internal/evidence"
 	"fence/internal/experiment/rowinfo"
@@ -158,6 +159,37 @@ func (t Table) notingRepeatedTrials(by []string) Table {
 		if len(rows) > 1 && t.repeatsTrials(c, rows) && t.areParts(rows, c, keys) {
 			for _, row := range rows {
 				notes[row] = evidence.CaveatNotes(warning)
+			}
+		}
+	}
+	t.f = t.f.WithNotes(func(row int) []frame.Note { return notes[row] })
+	return t
+}
+
+var mixedEnds = evidence.Caveat{
+	Fact:   "the result mixes finished trials with trials that were cut at the horizon (end=cut)",
+	Remedy: "repeat the cut sweeps, or give end=cut to all; most sweeps up to version 0.7.0 were cut",
+}
+
+// notingMixedEnds adds a warning to the rows of each group that has both cut and finished trials.
+func (t Table) notingMixedEnds(by []string) Table {
+	if !slices.Contains(differingSettings(t.origins()), "end") {
+		return t
+	}
+	isCut, isFinished := make([]bool, t.f.Rows()), make([]bool, t.f.Rows())
+	for _, sweep := range t.origins() {
+		end := sweep.settings().text("end")
+		for row, isOwn := range t.isFrom(sweep) {
+			isCut[row] = isCut[row] || isOwn && end == lease.EndCut.String()
+			isFinished[row] = isFinished[row] || isOwn && end == lease.EndFinish.String()
+		}
+	}
+	warning, notes := evidence.CaveatNotes(mixedEnds), make([][]frame.Note, t.f.Rows())
+	for _, rows := range t.rowsByKey(by) {
+		hasCut := slices.ContainsFunc(rows, func(row int) bool { return isCut[row] })
+		if hasCut && slices.ContainsFunc(rows, func(row int) bool { return isFinished[row] }) {
+			for _, row := range rows {
+				notes[row] = warning
 			}
 		}
 	}

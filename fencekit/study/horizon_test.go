@@ -86,13 +86,13 @@ func TestACachedSweepKeepsItsNoteAndWarnings(t *testing.T) {
 	t.Setenv(sweepcache.Env, t.TempDir())
 	for range 2 {
 		var table Table
-		got := logged(func() { table = Sweep("lease=5s,10s", "step-every=1h", "trials=200") })
+		got := logged(func() { table = Sweep("lease=5s,10s", "step-every=1h", "trials=200", "end=cut") })
 		if strings.Count(got, "warning: step-every") != 1 {
 			t.Errorf("the warnings are %q", got)
 		}
 		short := table.Where("lease", "5s")
-		wantAll(t, "the table", unwrapped(short.String()), "Up to about 8 %", "= 1h gives")
-		if got := short.Remarks(); len(got) != 2 || !strings.Contains(got[1], "end=finish") {
+		wantAll(t, "the table", unwrapped(short.String()), "are not counted", "= 1h gives")
+		if got := short.Remarks(); len(got) != 1 || !strings.Contains(got[0], "exp(1h") {
 			t.Errorf("the remarks are %q", got)
 		}
 	}

@@ -16,7 +16,7 @@ func ExampleTable_Least() {
 	// Output:
 	// lease_ms  posture      margin_ms  verdict      abort_pct
 	//     3000  unprotected          -  not reached          -
-	//     3000  check             1500  reached          63.25
+	//     3000  check             1500  reached          64.25
 	//     5000  unprotected          -  not reached          -
 	//     5000  check                -  not reached          -
 }
@@ -40,8 +40,8 @@ func ExampleSweep_versus() {
 	// Output:
 	// margin_ms  work_destroyed_diff
 	//         0                    -
-	//       250               -0.008
-	//       500               -0.018
+	//       250              -0.0090
+	//       500              -0.0205
 }
 
 func ExampleSweep_precision() {
@@ -49,7 +49,7 @@ func ExampleSweep_precision() {
 	fmt.Print(t.Select("trials", "work_destroyed", "precise").Frame().WithCaption(""))
 	// Output:
 	// posture      trials  work_destroyed  precise
-	// unprotected    1024            4163  true
-	// check          4096             407  true
+	// unprotected    1024            4650  true
+	// check          4096             452  true
 	// fencing       20000               0  false
 }

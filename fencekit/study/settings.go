@@ -128,7 +128,7 @@ func (t Table) settingsOf(sweep origin, differing []string) (all []labelledValue
 	for _, m := range slices.Concat(varied.members(), sweep.settings().members()) {
 		label, isUsed := used[m.Key]
 		value := t.valueOf(m.Key, sweep)
-		isDefault := slices.Contains([]string{"end=cut", "sampling=plain", "functions=none"}, m.Key+"="+value) &&
+		isDefault := slices.Contains([]string{"end=finish", "sampling=plain", "functions=none"}, m.Key+"="+value) &&
 			!slices.Contains(differing, m.Key)
 		isSetting := isUsed || used == nil || slices.Contains([]string{"n", "end", "sampling", "functions"}, m.Key)
 		if isSetting && !isDefault && !slices.Contains(listed, m.Key) {

@@ -45,7 +45,7 @@ func TestConcatFindsTheSettingsThatDiffer(t *testing.T) {
 		"lease_ms,posture\n3000,check\n4000,check\n5000,check\n": {sweep("lease=3s,4s"), sweep("lease=5s")},
 		"pause,posture\n2s,check\n3s,check\nexp(1s),check\n":     {sweep("pause=2s,3s"), sweep("pause=exp(1s)")},
 		"pause-p,posture\n0.5,check\n0.1,check\n0.2,check\n":     {sweep("pause-p=0.5"), sweep("pause-p=0.1,0.2")},
-		"end,posture\ncut,check\nfinish,check\n":                 {sweep(), sweep("end=finish")},
+		"end,posture\ncut,check\nfinish,check\n":                 {sweep("end=cut"), sweep()},
 		"algorithm,n\netcd,2\npatroni,2\n":                       {etcd, patroni},
 	} {
 		both := Concat("", tables...)

@@ -99,10 +99,10 @@ func TestArrivalAgreesWithTheTrial(t *testing.T) {
 
 func TestAGraceLeadsFromValidatedToFencing(t *testing.T) {
 	timely := func(grace string) Table {
-		return With(timelyRule, Param("grace", grace)).Sweep("postures=timely")
+		return With(timelyRule, Param("grace", grace)).Sweep("postures=timely", "end=cut")
 	}
-	wantCells(t, "grace 0s", timely("0s"), Sweep("postures=validated"), "posture")
-	wantCells(t, "grace 1h", timely("1h"), Sweep("postures=fencing"), "posture")
+	wantCells(t, "grace 0s", timely("0s"), Sweep("postures=validated", "end=cut"), "posture")
+	wantCells(t, "grace 1h", timely("1h"), Sweep("postures=fencing", "end=cut"), "posture")
 	for grace, want := range map[string]string{"0s": "0", "500ms": "54", "1h": "408"} {
 		if got := timely(grace).column("unlocked_applied").Text(0); got != want {
 			t.Errorf("grace %s: %s late writes were applied, want %s", grace, got, want)
@@ -113,7 +113,8 @@ func TestAGraceLeadsFromValidatedToFencing(t *testing.T) {
 func TestLanesFollowAStore(t *testing.T) {
 	m := With(timelyRule, wary, Param("grace", "500ms"))
 	title, caption, _ := m.Sweep("postures=timely,wary", "trials=1").Where("posture", "timely").Lanes(707).Words()
-	if !strings.HasPrefix(title, "Six unlocked writes are refused.") || !strings.Contains(caption, "own store timely") {
+	if !strings.HasPrefix(title, "Seven unlocked writes are refused.") ||
+		!strings.Contains(caption, "own store timely") {
 		t.Errorf("got %q and %q", title, caption)
 	}
 	for _, set := range settings {

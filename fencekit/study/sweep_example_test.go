@@ -14,10 +14,10 @@ func ExampleSweep() {
 	fmt.Print(frame.Must(t.Frame().Select("lease_ms", "margin_ms", "aborted")).WithCaption(""))
 	// Output:
 	// lease_ms  margin_ms  aborted
-	//     3000          0       45
-	//     3000       1000       96
-	//     5000          0       15
-	//     5000       1000       26
+	//     3000          0       48
+	//     3000       1000      100
+	//     5000          0       17
+	//     5000       1000       28
 }
 
 func ExampleSweepFamily() {

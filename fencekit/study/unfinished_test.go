@@ -102,13 +102,13 @@ func TestMicrosecondsAndNanosecondsAreUnitsOfTime(t *testing.T) {
 
 func TestSavedTablesKeepTheNoteOnTheHorizon(t *testing.T) {
 	t.Chdir(t.TempDir())
-	table := Sweep("lease=5s,10s", "trials=200").Select("unlocked_applied_per_trial")
+	table := Sweep("lease=5s,10s", "trials=200", "end=cut").Select("unlocked_applied_per_trial")
 	for _, name := range []string{"t.tex", "t.md", "t.html", "t.txt"} {
-		wantAll(t, name, strings.ReplaceAll(html.UnescapeString(saved(table, name)), "\n% ", " "), "undercounted too")
+		wantAll(t, name, strings.ReplaceAll(html.UnescapeString(saved(table, name)), "\n% ", " "), "(end=cut)")
 	}
-	if tex := saved(table, "t.tex"); strings.Contains(tex[strings.Index(tex, `\begin`):], "end=finish") {
+	if tex := saved(table, "t.tex"); strings.Contains(tex[strings.Index(tex, `\begin`):], "set work to") {
 		t.Errorf("the advice is part of the paper:\n%s", tex)
-	} else if !strings.Contains(tex[strings.Index(tex, `\caption`):], "undercounted too") {
+	} else if !strings.Contains(tex[strings.Index(tex, `\caption`):], "(end=cut)") {
 		t.Errorf("the caption lacks the bias:\n%s", tex)
 	}
 }

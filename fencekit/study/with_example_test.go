@@ -23,8 +23,8 @@ func ExamplePosture() {
 	show(t.Least("margin", "work_destroyed_per_trial<=0.085"), "posture", "margin_ms", "abort_pct")
 	// Output:
 	// posture  margin_ms  abort_pct
-	// check          500      35.07
-	// wary             0      26.82
+	// check          750      43.25
+	// wary           500      37.35
 }
 
 func ExampleClient_RecentWrites() {
@@ -40,8 +40,8 @@ func ExampleClient_RecentWrites() {
 	show(study.With(heeding).Sweep("writes=4", "postures=fencing,heeding+fencing"), "posture", "aborted", "refused")
 	// Output:
 	// posture          aborted  refused
-	// fencing                0     1873
-	// heeding+fencing     1069      804
+	// fencing                0     2105
+	// heeding+fencing     1204      901
 }
 
 func ExampleWith() {
@@ -72,8 +72,8 @@ func ExampleWith() {
 	show(t, "posture", "unlocked_applied", "late_ms")
 	// Output:
 	// posture      unlocked_applied  late_ms
-	// unprotected              1762    14516
-	// check                     144     1458
+	// unprotected              1908    15016
+	// check                     150     1483
 	// validated                   0        0
 }
 
@@ -88,7 +88,7 @@ func ExampleTable_Lanes() {
 
 	curves.Figure() // nb.Show(curves, lanes) would show both
 	fmt.Println(lanes.Figure().Title)
-	// Output: Six unlocked writes are aborted. Under a valid lease, 10 writes are applied and seven aborted
+	// Output: Seven unlocked writes are aborted. Under a valid lease, 10 writes are applied and eight aborted
 }
 
 // A metric can replay the writes under a rule at the resource. This fence forgets its highest token after 5 s.
@@ -112,6 +112,6 @@ func ExampleMetric_resource() {
 	show(t, "posture", "stale_applied", "unlocked_applied_per_trial")
 	// Output:
 	// posture      stale_applied  unlocked_applied_per_trial
-	// unprotected           3.85                        6.91
-	// fencing               3.85                        2.72
+	// unprotected           4.42                       7.630
+	// fencing               4.42                       2.905
 }

@@ -12,7 +12,7 @@ type Column struct{ Label, Unit, Meaning string }
 var Lease = map[string]Column{
 	"grants": {"grants", "grants", "grants of the lock before the horizon"},
 	"attempts": {"attempts", "attempts",
-		"holds that ended before the horizon, or with end=finish, that began before it"},
+		"holds that began before the horizon, or with end=cut, that ended before it"},
 	"sent":             {"writes sent", "writes", "writes sent"},
 	"aborted":          {"writes aborted", "writes", "writes that the expiry check stopped"},
 	"unlocked_arrived": {"unlocked writes arrived", "writes", "writes that arrived without a valid lease"},

@@ -130,11 +130,10 @@ func TestScaling(t *testing.T) {
 
 // longRun compares the rates of a long run. Its tolerance is the bias up to which a model need not warn.
 func longRun(q question) comparison {
-	c := comparison{tolerance: 1.0 / 3, // a cut may lose a quarter
+	c := comparison{tolerance: 1.0 / 3, // all clients start together, which may change their rivalry by a quarter
 		factor: only("_per_hour", "_per_year", "_per_write", "_per_million", "abort_pct", "leaderless_pct", "_s")}
-	c.excused = func(a answer) bool {
-		return mentions(a.warnings, "horizon") || mentions(a.warnings, "depend on lead") ||
-			strings.Contains(a.Caption(), "longer horizon")
+	c.excused = func(a answer) bool { // by a warning about the start of a run, or about endless holds
+		return mentions(a.warnings, "horizon") || mentions(a.warnings, "depend on lead")
 	}
 	if q.isLocks() {
 		c.tolerance = 0.1
@@ -149,12 +148,29 @@ func TestLengthOfARun(t *testing.T) {
 	}).check(t, plain, idle, rare, leader)
 }
 
+// Whether a write is aborted depends only on its own hold and clock, so only a warning about clock steps is an excuse.
+func abortsInALongerRun(q question, _ *rand.Rand) []violation {
+	q = q.with("postures", "check")
+	c := comparison{factor: only("abort_pct")}
+	c.excused = func(a answer) bool { return mentions(a.warnings, "steps per clock") }
+	return c.of(q.repeated(4), q.with("horizon", scaled(q["horizon"], 8)).repeated(0.5))
+}
+
+func TestLengthOfARunAndAborts(t *testing.T) {
+	law(abortsInALongerRun).check(t, plain, idle)
+	defaults := parse("trials=1000 seed=1 horizon=2m")
+	law(abortsInALongerRun).checkOne(t, defaults)
+	if abortsInALongerRun(defaults.with("end", "cut"), nil) == nil {
+		t.Error("the law does not detect the bias of end=cut")
+	}
+}
+
 // Without failovers and uncompared releases, whether a write is late does not depend on the other clients. So no
 // warning excuses a wrong number of late writes per hour, however few turns a run has.
 func TestLengthOfATurn(t *testing.T) {
 	law(func(q question, _ *rand.Rand) []violation {
-		q = q.with("postures", "unprotected").with("end", "").with("failover", "").with("release", "")
-		c := comparison{tolerance: 0.12, factor: only("unlocked_applied_per_hour")} // a cut may lose a tenth
+		q = q.with("postures", "unprotected").with("failover", "").with("release", "")
+		c := comparison{factor: only("unlocked_applied_per_hour")}
 		return c.of(q, q.with("horizon", scaled(q["horizon"], 64)).repeated(1.0/32))
 	}).check(t, idle)
 }
@@ -170,11 +186,8 @@ func TestOtherRows(t *testing.T) {
 		if own == other || k.name == "lead" || !q.with(k.name, own).isValid() || !q.with(k.name, other).isValid() {
 			return nil
 		}
-		c := longRun(q) // another row may make all rows finish their holds
-		if q.isLocks() {
-			c, q = comparison{exact: true}, q.repeated(0.25)
-		}
-		return c.of(q.with(k.name, own), q.with(k.name, other+","+own))
+		q = q.repeated(0.25)
+		return comparison{exact: true}.of(q.with(k.name, own), q.with(k.name, other+","+own))
 	}).check(t, models...)
 }
 
@@ -193,7 +206,7 @@ func TestRareIntervals(t *testing.T) {
 
 func TestRareAgreesWithPlain(t *testing.T) {
 	law(func(q question, _ *rand.Rand) []violation {
-		q = q.with("early-release", "").with("end", "finish")
+		q = q.with("early-release", "")
 		return comparison{}.of(q.with("sampling", "plain").repeated(4), q.with("sampling", "rare"))
 	}).check(t, plain, rare)
 }

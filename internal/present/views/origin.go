@@ -27,7 +27,7 @@ type Origin struct {
 	// Scenario is what was run, for a scenario.
 	Scenario json.RawMessage `json:"scenario,omitempty"`
 	Expected []Outcome       `json:"expected,omitempty"` // what became of what it expects
-	Caveats  []string        `json:"caveats,omitempty"`
+	Caveats  []string        `json:"caveats,omitzero"`
 	Frame    *frame.Schema   `json:"frame,omitempty"`
 }
 
@@ -63,6 +63,9 @@ func (from Origin) By(command string, inputs []provenance.Input) Origin {
 // File returns the content of the file beside a file of rows.
 func (from Origin) File(rows frame.Schema) ([]byte, error) {
 	from.Frame = &rows
+	if from.Caveats == nil {
+		from.Caveats = []string{} // scripts may rely on the key
+	}
 	b, err := json.MarshalIndent(from, "", "  ")
 	return append(b, '\n'), err
 }

@@ -1,5 +1,6 @@
 """The lease experiment as SimPy processes: what a Python user would write first. A trial is simulated once and its
-writes are judged under three postures (unprotected, check, fencing).
+writes are judged under three postures (unprotected, check, fencing). Every hold that begins before the horizon is
+finished and counted, as with end=finish.
 Raced against: BenchmarkCompare of fencekit/lease.
 Needs simpy 3 or later (Debian: python3-simpy3).
 usage: python3 simpy_fence.py TRIALS      counts on standard output, time on standard error"""
@@ -19,6 +20,7 @@ class Service:
 
     def __init__(self, env):
         self.env, self.token, self.holder, self.expiry, self.queue = env, 0, None, 0, []
+        self.unfinished = 0  # holds in progress that began before the horizon
 
     def acquire(self):
         granted = self.env.event()
@@ -52,6 +54,8 @@ def client(env, service, rng, steps, writes):
         yield env.timeout(rng.randint(*P['think']))
         token, expiry = yield service.acquire()
         grant = env.now
+        counted = grant < P['horizon']
+        service.unfinished += counted
         work = int(P['lease'] * rng.uniform(*P['work']))
         paused, at, length = rng.random() < P['pause_p'], rng.randrange(work + P['gap']), rng.randint(*P['pause'])
         wire = rng.randint(*P['spike']) if rng.random() < P['spike_p'] else rng.randint(*P['wire'])
@@ -59,41 +63,44 @@ def client(env, service, rng, steps, writes):
         check = env.now
         yield env.timeout(P['gap'] + (length if paused and at >= work else 0))
         yield env.timeout(wire)
+        while steps[-1][0] <= check:
+            steps.append((steps[-1][0] + rng.expovariate(1 / P['step_every']), rng.randint(*P['step'])))
         offset = -sum(d for t, d in steps if grant < t <= check)
-        writes.append((env.now, token, expiry, P['lease'] - (check + offset - grant)))
+        writes.append((env.now, token, expiry, P['lease'] - (check + offset - grant), counted))
+        service.unfinished -= counted
         service.release(token)
 
 
 def simulate(seed):
-    """The writes of one trial, in the order of their arrival: (arrival, token, expiry, remaining at the check)."""
+    """The writes of one trial, in order of arrival: (arrival, token, expiry, remaining at the check, counted)."""
     env, writes = simpy.Environment(), []
     service = Service(env)
     for c in range(P['clients']):
         rng = random.Random(seed * 1000 + c)
-        steps, t = [], rng.expovariate(1 / P['step_every'])
-        while t < P['horizon']:
-            steps.append((t, rng.randint(*P['step'])))
-            t += rng.expovariate(1 / P['step_every'])
+        steps = [(rng.expovariate(1 / P['step_every']), rng.randint(*P['step']))]
         env.process(client(env, service, rng, steps, writes))
     env.run(until=P['horizon'])
+    while service.unfinished:
+        env.step()
     return writes
 
 
 def judge(writes, posture):
-    value = high = destroyed = aborts = unlocked = applied = refused = 0
-    for at, token, expiry, remaining in writes:
+    attempts = value = high = destroyed = aborts = unlocked = applied = refused = 0
+    for at, token, expiry, remaining, counted in writes:
+        attempts += counted
         if posture == 1 and remaining <= 0:
-            aborts += 1
+            aborts += counted
             continue
-        late = at >= expiry
+        late = counted and at >= expiry
         unlocked += late
         if posture == 2 and token < high:
-            refused += 1
+            refused += counted
             continue
         applied += late
-        destroyed += token < value
+        destroyed += counted and token < value
         value, high = token, max(high, token)
-    return len(writes), aborts, unlocked, applied, destroyed, refused
+    return attempts, aborts, unlocked, applied, destroyed, refused
 
 
 def main():

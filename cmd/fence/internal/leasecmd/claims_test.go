@@ -124,8 +124,10 @@ func TestAClaimThatFailsIsExitCodeOne(t *testing.T) {
 // TestRowsLieInsideTheClaims holds the JSON rows of a report to the intervals of the published claims, read from both
 // files and not through the package that checks them.
 func TestRowsLieInsideTheClaims(t *testing.T) {
-	testenv.Slow(t)
-	written := ReportFiles(t)
+	written := map[string]string{}
+	for _, command := range []string{"compare", "sources", "margin", "failover"} {
+		written[command+".json"] = MustRun(t, command, "--end", "cut", "-f", "json")
+	}
 	claimed, err := csv.NewReader(bytes.NewReader(data.Claims)).ReadAll()
 	if err != nil {
 		t.Fatal(err)

@@ -9,10 +9,11 @@ import (
 func TestCurveOfAGridHasIntervalsAndATrend(t *testing.T) {
 	const grid = "grid --postures unprotected --heat work_destroyed --vary lease="
 	CheckPictures(t, map[string][]string{
-		grid + "10s,3s,5s --trials 150": {"a fall from 586 to 207", "95 % intervals", "“Lease” in seconds"},
+		grid + "10s,3s,5s --trials 150 --end cut": {"a fall from 586 to 207",
+			"95 % intervals", "“Lease” in seconds"},
 		grid + "3s,3100ms --trials 20": {
 			"Work destroyed by lease with no protection\n",
 		},
-		"grid --vary margin=0s,1s --trials 150": {"a rise from 25.3 to 48.3 % with an expiry check"},
+		"grid --vary margin=0s,1s --trials 150 --end cut": {"a rise from 25.3 to 48.3 % with an expiry check"},
 	})
 }

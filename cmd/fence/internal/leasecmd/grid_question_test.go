@@ -47,7 +47,7 @@ func TestGridAnswersQuestions(t *testing.T) {
 
 // A margin as long as the lease aborts nearly every write, so it does no damage. That is no good setting.
 func TestGridGivesTheCostOfItsBestSetting(t *testing.T) {
-	r := Fence(Words("grid --vary margin=0s,3s --postures unprotected,check --brief")...)
+	r := Fence(Words("grid --vary margin=0s,3s --postures unprotected,check --brief --end cut")...)
 	out := strings.Join(strings.Fields(r.Out), " ")
 	for _, want := range []string{"falls to 0. The check then aborts 98 % of the writes.",
 		"0 s 25 % 586 11 ",

@@ -26,8 +26,10 @@ func TestEveryLeaseCommandFinishesLongHolds(t *testing.T) {
 		"trials --top work_destroyed", "grid --vary margin=0s,1s", "lanes", "lanes --pick destroyed --within 20",
 		"explain", "schedule", "player --trials 12"} {
 		r := withLongPauses(t, strings.Fields(line)...)
-		if !strings.Contains(strings.Join(strings.Fields(r.Out), " "), "end finish") {
-			t.Errorf("%s: no caption names the rule", line)
+		const label = "cut at the horizon"
+		cut := Fence(Words(line + " --end cut")...)
+		if strings.Contains(Unwrapped(r.Out), label) || !strings.Contains(Unwrapped(cut.Out), label) {
+			t.Errorf("%s: want %q in the caption with --end cut, and only then", line, label)
 		}
 		// With so few grants, failovers lose most tokens. Finishing the holds does not repair that.
 		if strings.Count(r.Errors, "horizon") > strings.Count(r.Errors, "failovers lose tokens") {
@@ -36,16 +38,16 @@ func TestEveryLeaseCommandFinishesLongHolds(t *testing.T) {
 	}
 }
 
-func TestFilesRecordThatHoldsWereFinished(t *testing.T) {
+func TestFilesRecordTheirRule(t *testing.T) {
 	for _, line := range []string{"compare", "trials", "grid --vary margin=0s,1s"} {
-		for end, want := range map[string]bool{"auto": true, "cut": false} {
+		for end, want := range map[string]string{"auto": "finish", "cut": "cut"} {
 			path := filepath.Join(t.TempDir(), "t.csv")
 			r := withLongPauses(t, append(strings.Fields(line), "--trials", "5", "--end", end, "-o", path)...)
 			meta, err := os.ReadFile(path + ".meta.json")
-			if err != nil || strings.Contains(string(meta), `"end": "finish"`) != want {
+			if err != nil || !strings.Contains(string(meta), `"end": "`+want) {
 				t.Errorf("%s --end %s: %v, %.600s", line, end, err, meta)
 			}
-			if strings.Contains(r.Errors, "100 % of the unlocked") == want {
+			if strings.Contains(r.Errors, "end=cut") != (want == "cut") {
 				t.Errorf("%s --end %s: the warnings are %q", line, end, r.Errors)
 			}
 		}
@@ -63,15 +65,13 @@ func TestAWrittenScheduleReplaysItsFinishedRun(t *testing.T) {
 	}
 }
 
-func TestTheNoteOnTheHorizon(t *testing.T) {
-	const note = "8 % of the unlocked writes are not counted, because each trial stops at a time limit"
-	r := Fence("compare", "--lease", "10s", "--trials", "5")
-	Mentions(t, r.Out, note, "--end finish")
-	if r.Errors != "" {
-		t.Errorf("got %s%s", r.Out, r.Errors)
-	}
-	if r := Fence("compare", "--brief"); strings.Contains(r.Out, "--end") || r.Errors != "" {
-		t.Errorf("the default experiment prints %s%s", r.Out, r.Errors)
+func TestOrdinaryRunsHaveNoCaveat(t *testing.T) {
+	for _, flag := range []string{"", "--lease 3001ms", "--lease 10s", "--lease 30s", "--clients 10", "--margin 1s",
+		"--work 1s", "--writes 3", "--pause exp(2s)", "--pause-p 0.05", "--think exp(1s)", "--wire exp(100ms)",
+		"--clock monotonic", "--rmw", "--failover lossy", "--early-release", "--horizon 10m"} {
+		if r := Fence(Words("compare -f csv " + flag)...); r.Code != 0 || r.Errors != "" {
+			t.Errorf("%s: exit code %d: %s", flag, r.Code, r.Errors)
+		}
 	}
 }
 

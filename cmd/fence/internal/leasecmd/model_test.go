@@ -143,7 +143,7 @@ func TestWhichColumnOfARecordingIsSaid(t *testing.T) {
 		"to use the other, write file(two.csv,gc_ms)"
 	for args, want := range map[string]string{
 		"compare --pause file(stamps.csv)": "pause file(stamps.csv,pause_ms). " +
-			"The rate of pauses is the default one. ",
+			"The rate of pauses is the default one; ",
 		"compare --pause file(two.csv)":                                  two,
 		"compare --params p.yaml":                                        two,
 		"grid --postures check --vary pause=file(two.csv),1s":            two,
@@ -174,7 +174,7 @@ func TestAReplayThatRunsOutIsSaid(t *testing.T) {
 		t.Errorf("as drawn: got %q", r.Errors)
 	}
 	r := Says(t, "compare --schedule seven.json --horizon 300s",
-		"the schedule runs out of attempts before the horizon 5m0s: C1 is idle from ")
+		"the schedule runs out of attempts before the trial ends: C1 is idle from ")
 	if strings.Contains(r.Out, "default parameters") || !strings.Contains(r.Out, "horizon 5m0s") {
 		t.Errorf("got\n%s", r.Out)
 	}
