@@ -130,10 +130,25 @@ func splice(a, b recordings.Stops) (recordings.Stops, bool) {
 			q.At += offset
 			a.Stops = append(a.Stops, q)
 		}
+		if len(rest) < len(b.Stops) {
+			skipped := b.Stops[0]
+			skipped.At += offset
+			a.Stops = insertIfMissing(a.Stops, skipped)
+		}
 		a.Over = max(arith.Plus(a.Over, a.Stops[len(a.Stops)-1].At-last), b.Over)
 		return a, true
 	}
 	return a, false
+}
+
+// insertIfMissing inserts q in the order of time, unless it overlaps a stop that is about as long or longer.
+func insertIfMissing(stops []recordings.Stop, q recordings.Stop) []recordings.Stop {
+	overlaps := func(p recordings.Stop) bool { return p.At-q.At-drift <= q.Most && q.At-p.At-drift <= p.Most }
+	covers := func(p recordings.Stop) bool { return overlaps(p) && p.Most >= q.Most-drift }
+	if slices.ContainsFunc(stops, covers) {
+		return stops
+	}
+	return slices.Insert(stops, sliceutil.Count(stops, func(p recordings.Stop) bool { return p.At <= q.At }), q)
 }
 
 // unite merges recordings that have mostly the same stops at the same times while both ran, as copies do when lines
