@@ -11,7 +11,7 @@ import (
 	"fence/plots"
 )
 
-// underMargin draws the window that picker.Margin finds among the first 20,000 seeds.
+// underMargin draws four writes, of which a margin stops the late one first.
 func underMargin(margin time.Duration) (*plots.Figure, error) {
 	e := fencekit.New()
 	log, err := e.Log(18939, lease.Check)

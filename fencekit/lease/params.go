@@ -151,6 +151,11 @@ func (p *Params) Caveats() []string {
 
 // review returns each finding in both forms.
 func (p *Params) review() (warnings, caveats []string) {
+	if p.Lease < 100*time.Microsecond { // a bare number is in nanoseconds, even if it was meant as milliseconds
+		const hint = "in Go, 5 s is 5 * time.Second"
+		warnings = append(warnings, fmt.Sprintf("lease %v may lack its unit: %s", p.Lease, hint))
+		caveats = append(caveats, "the lease is below 0.1 ms, and may lack its unit\n"+hint)
+	}
 	if p.Margin >= p.Lease {
 		warning := fmt.Sprintf("margin %v is not below the lease %v: every check aborts", p.Margin, p.Lease)
 		caveat := "the margin is not below the lease, so every check aborts"

@@ -1,9 +1,9 @@
 package picker
 
 import (
-	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"gonum.org/v1/plot/vg"
@@ -11,22 +11,21 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/nb"
-	"fence/fencekit/sweep"
+	"fence/internal/experiment/marginwindow"
 	"fence/internal/sliceutil"
 	"fence/internal/sliderhtml"
 	"fence/plots"
 )
 
-// Margin shows a slider for the margin of the expiry check. Below it, four writes from one run are drawn next to the
-// curves over all trials. As the margin grows, the check first aborts a write that would destroy newer work, and then
-// aborts harmless writes too. e.Postures and e.Params.Margin are ignored.
+// Margin shows a slider for the margin of the expiry check. Below it, four writes from one run are drawn with their
+// leases lined up, next to the curves over all trials. As the margin grows, the check aborts good writes before it
+// stops the one that destroys newer work. e.Postures and e.Params.Margin are ignored.
 //
 // The output includes the figure for every margin, so the slider also works without a kernel: in a saved notebook that
 // is trusted, and in its HTML export.
 //
-// Margin searches the seeds of e for four consecutive writes of which one is late and destroys newer work, and three
-// arrive in time. The late write must have had the least lease time left at its check. The search prefers a short time
-// window, accurate clocks, and writes that are aborted at widely separated margins. Such windows are rare, so give the
+// Margin searches the seeds of e for four consecutive writes of which one is late and destroys newer work. It
+// prefers accurate clocks, and writes that are aborted at widely separated margins. Such windows are rare, so give the
 // experiment thousands of trials. If no seed has one, Margin says so and draws only the curves.
 func Margin(e fencekit.Experiment) {
 	margins := sliderMargins(e.Params.Lease)
@@ -82,9 +81,11 @@ func marginDrawing(e fencekit.Experiment, margins []time.Duration) func(margin t
 	curves := nb.Must(fencekit.CompareMargins(nb.Context(), e, margins))
 	w, missing := lanesWindow(e, margins)
 	if w != nil {
-		log := nb.Must(e.Log(w.seed, lease.Check))
+		log := nb.Must(e.Log(w.Seed, lease.Check))
+		aligned := e.Parts == nil || e.Parts().Serve == nil // a replaced Serve may grant leases of any length
 		return func(margin time.Duration) []any {
-			f := nb.Must(plots.MarginLanes{Margin: margin, From: w.from, To: w.to, Sweep: curves}.Figure(log))
+			lanes := plots.MarginLanes{Margin: margin, From: w.From, To: w.To, Sweep: curves, Aligned: aligned}
+			f := nb.Must(lanes.Figure(log))
 			f.Theme, f.Width = plots.Screen(), marginWidth
 			return []any{f}
 		}
@@ -96,21 +97,24 @@ func marginDrawing(e fencekit.Experiment, margins []time.Duration) func(margin t
 }
 
 // lanesWindow returns the window to draw, or nil and the reason why there is none.
-func lanesWindow(e fencekit.Experiment, margins []time.Duration) (w *window, missing string) {
+func lanesWindow(e fencekit.Experiment, margins []time.Duration) (w *marginwindow.Window, missing string) {
 	if e.Params.EarlyRelease {
 		return nil, "With early release the margin changes the grants, so no single trial can show every margin."
 	}
-	w = nb.Must(bestWindow(nb.Context(), e, margins))
+	w = nb.Must(marginwindow.Find(nb.Context(), e, margins[len(margins)-1]))
+	found := w != nil && w.HasDamage()
 	switch {
-	case w != nil && e.Parts != nil && !followsMargin(e, w.seed, margins):
+	case found && e.Parts != nil && !followsMargin(e, w.Seed, margins):
 		return nil, "In the changed model the margin alone does not decide the writes, so there are no lanes."
-	case w != nil:
+	case found:
 		return w, ""
 	case nb.Context().Err() != nil:
 		return nil, "The search for lanes was interrupted."
+	case e.Params.Warnings() != nil:
+		return nil, "There are no lanes. Check the parameters: " + strings.Join(e.Params.Warnings(), "; ") + "."
 	}
-	return nil, fmt.Sprintf("No seed from %d to %d has a window in which a margin first saves newer work and then "+
-		"costs good writes, so there are no lanes. More trials may find one.", e.Seed, e.Seed+uint64(e.Trials)-1)
+	return nil, fmt.Sprintf("No seed from %d to %d has a window in which a write passes the check and destroys "+
+		"newer work, so there are no lanes. More trials may find one.", e.Seed, e.Seed+uint64(e.Trials)-1)
 }
 
 // followsMargin reports whether a changed model has the same writes at all margins, and applies exactly those that pass
@@ -132,67 +136,4 @@ func followsMargin(e fencekit.Experiment, seed uint64, margins []time.Duration) 
 		follows = follows && slices.Equal(t.Writes, writes)
 	}
 	return follows
-}
-
-// window is where some writes of a run arrive, and how hard they are to read.
-type window struct {
-	seed     uint64
-	from, to time.Duration
-	cost     float64
-}
-
-// windowWrites is how many writes a window has: the late one, the one that it destroys, and two more to lose.
-const windowWrites = 4
-
-// bestWindow returns the window of least cost, the first of equal ones, or nil.
-func bestWindow(ctx context.Context, e fencekit.Experiment, margins []time.Duration) (best *window, err error) {
-	_, err = sweep.Each(ctx, e.Trials, sweep.Options{Workers: e.Workers}, func() func(int) []window {
-		r := e.Runner()
-		var sent []lease.Write
-		return func(i int) (found []window) {
-			seed := e.Seed + uint64(i)
-			t := r.Timeline(seed)
-			sent = slices.DeleteFunc(append(sent[:0], t.Writes...), func(w lease.Write) bool { return w.Believed <= 0 })
-			for k := 0; k+windowWrites <= len(sent); k++ {
-				if cost, ok := weigh(t, sent[k:k+windowWrites], margins); ok {
-					found = append(found, window{seed, sent[k].Arrive, sent[k+windowWrites-1].Arrive, cost})
-				}
-			}
-			return found
-		}
-	}, func(_ int, found []window) error {
-		for _, w := range found {
-			if best == nil || w.cost < best.cost {
-				best = &w
-			}
-		}
-		return nil
-	})
-	return best, err
-}
-
-// weigh says whether exactly one of the writes is late and destroys the one before it, a margin holds it back alone, and
-// a larger one a good write too. The cost is a sum of times, in seconds.
-func weigh(t *lease.Timeline, writes []lease.Write, margins []time.Duration) (cost float64, ok bool) {
-	late := func(w lease.Write) bool { return !w.Live }
-	i := slices.IndexFunc(writes, late)
-	if i < 1 || sliceutil.Count(writes, late) > 1 || writes[i-1].Grant <= writes[i].Grant || writes[i-1].Client == writes[i].Client {
-		return 0, false
-	}
-	from, to, wrong := writes[i].Check, writes[i].Arrive, time.Duration(0)
-	var left []time.Duration // at each check: the margin from which on that write is held back
-	for _, w := range writes {
-		from, to = min(from, t.Grants[w.Grant].At), max(to, t.Grants[w.Grant].Until)
-		wrong += (w.Believed - w.Remaining).Abs()
-		left = append(left, w.Believed)
-	}
-	slices.Sort(left)
-	stage := left[0] // the shortest stretch of the slider over which the story stays the same
-	for k := 1; k < len(left); k++ {
-		stage = min(stage, left[k]-left[k-1])
-	}
-	saved, _ := slices.BinarySearch(margins, writes[i].Believed)
-	lost, _ := slices.BinarySearch(margins, left[1])
-	// A long window is cramped, a wrong clock is a second story, and a short stage is missed while dragging.
-	return ((to-from)/4 + 4*wrong - 3*stage).Seconds(), saved < lost && lost < len(margins)
 }

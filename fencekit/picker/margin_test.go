@@ -14,8 +14,8 @@ import (
 	"fence/plots"
 )
 
-// Whatever the parameters, dragging tells the same story: damage, then rescue for free, then a price.
-func TestDraggingSavesAndThenCosts(t *testing.T) {
+// Whatever the parameters, dragging tells the same story: good writes are aborted while the damage remains.
+func TestDraggingCostsBeforeItSaves(t *testing.T) {
 	testenv.Slow(t)
 	for _, set := range [][]string{{}, {"lease", "10s"}, {"writes", "2"}, {"clients", "8"}, {"sources", "pauses"}} {
 		e := fencekit.New()
@@ -35,8 +35,8 @@ func TestDraggingSavesAndThenCosts(t *testing.T) {
 		}
 		story = slices.Compact(story)
 		if len(story) < 3 || story[0] != "lets 1 unlocked write destroy newer work, and aborts no good write" ||
-			story[1] != "stops the unlocked write, and aborts no other" ||
-			!regexp.MustCompile(`aborts \d+ good write`).MatchString(story[2]) {
+			!strings.HasPrefix(story[1], "lets 1 unlocked write destroy newer work, and aborts 1 good") ||
+			!regexp.MustCompile(`^stops .* aborts \d+ good write`).MatchString(story[len(story)-1]) {
 			t.Errorf("%v: got %q", set, story)
 		}
 	}
@@ -44,8 +44,9 @@ func TestDraggingSavesAndThenCosts(t *testing.T) {
 
 func TestMarginSaysWhenThereIsNoWindow(t *testing.T) {
 	for want, set := range map[string][2]string{
-		"No seed from 1 to 150 has a window": {"sources", "none"},
-		"With early release":                 {"early-release", "true"},
+		"No seed from 1 to 150 has a window":                                    {"sources", "none"},
+		"There are no lanes. Check the parameters: lease 5ns may lack its unit": {"lease", "5ns"},
+		"With early release": {"early-release", "true"},
 	} {
 		e := fencekit.New()
 		nb.Check(e.Set(set[0], set[1]))

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/experiment/marginwindow"
 	"fence/plots"
 )
 
@@ -34,11 +35,6 @@ func (x *example) record(p *lease.Params, postures ...lease.Posture) error {
 	return nil
 }
 
-// overwrites reports whether a late write lands on the value of another client's newer grant.
-func overwrites(late, newer *lease.Write) bool {
-	return !late.Live && newer.Grant > late.Grant && newer.Client != late.Client
-}
-
 // mostRaces is the number of races that are laid out to find the clearest.
 const mostRaces = 60
 
@@ -58,7 +54,7 @@ func findRace(ctx context.Context, e fencekit.Experiment, matches func(late, new
 			if fate != lease.IsApplied {
 				return
 			}
-			if stored != nil && overwrites(w, stored) && matches(w, stored) {
+			if stored != nil && marginwindow.Overwrites(w, stored) && matches(w, stored) {
 				// Both the lease and the wait for the late write need some of the width.
 				wait := float64(w.Arrive-stored.Arrive) / float64(e.Params.Lease)
 				cost := 10*float64(stored.Grant-w.Grant) + math.Abs(wait-0.6)
@@ -99,7 +95,7 @@ func findSurvivor(ctx context.Context, e fencekit.Experiment, margin time.Durati
 				return
 			}
 			plain := stored != nil && stored.Arrive < w.Arrive && w.Believed == w.Remaining && !w.Promised
-			if plain && w.Counted && overwrites(w, stored) {
+			if plain && w.Counted && marginwindow.Overwrites(w, stored) {
 				found = &example{seed: seed, from: w.Arrive, to: w.Arrive}
 			}
 			stored = w
@@ -111,64 +107,13 @@ func findSurvivor(ctx context.Context, e fencekit.Experiment, margin time.Durati
 	return found, found.record(&e.Params, lease.Check)
 }
 
-// laneCount is the number of writes under the slider: a late one, the one that it destroys, and two more to lose.
-const laneCount = 4
-
-// findLanes returns the consecutive writes that show best what a margin up to the largest does, or nil if no run sends
-// enough writes.
+// findLanes returns the writes under the slider, or nil if no run sends enough writes.
 func findLanes(ctx context.Context, e fencekit.Experiment, largest time.Duration) (*example, error) {
-	e.Params.Margin = 0
-	var best *example
-	var sent []lease.Write
-	runner := e.Runner()
-	for seed := e.Seed; seed < e.Seed+uint64(e.Trials) && ctx.Err() == nil; seed++ {
-		sent = append(sent[:0], runner.Timeline(seed).Writes...)
-		sent = slices.DeleteFunc(sent, func(w lease.Write) bool { return w.Believed <= 0 })
-		for i := 0; i+laneCount <= len(sent); i++ {
-			writes := sent[i : i+laneCount]
-			from, to := writes[0].Arrive, writes[laneCount-1].Arrive
-			alone := (i == 0 || sent[i-1].Arrive < from) && (i+laneCount == len(sent) || sent[i+laneCount].Arrive > to)
-			if cost := laneCost(writes, e.Params.Lease, largest); alone && (best == nil || cost < best.cost) {
-				best = &example{seed: seed, from: from, to: to, cost: cost}
-			}
-		}
-	}
-	if err := ctx.Err(); err != nil || best == nil {
+	w, err := marginwindow.Find(ctx, e, largest)
+	if err != nil || w == nil {
 		return nil, err
 	}
-	return best, best.record(&e.Params, lease.Check)
-}
-
-// laneCost scores writes for the slider. In the best case all clocks are right, one write is late and destroys the one
-// before it, and a growing margin aborts two good writes before it stops the late one, at well separated values.
-func laneCost(writes []lease.Write, length, largest time.Duration) (cost float64) {
-	const flaw = 100 // more than the spacing can gain
-	share := func(d time.Duration) float64 { return float64(d) / float64(length) }
-	late := slices.IndexFunc(writes, func(w lease.Write) bool { return !w.Live })
-	if late < 1 || !overwrites(&writes[late], &writes[late-1]) {
-		return 100 * flaw
-	}
-	bad, victim := writes[late], writes[late-1]
-	if victim.Believed <= bad.Believed || bad.Believed > largest {
-		cost += 10 * flaw
-	}
-	if bad.Promised { // its lease was lost early, which is another story
-		cost += 3 * flaw
-	}
-	left := []time.Duration{0}
-	for i, w := range writes {
-		left = append(left, w.Believed)
-		if share((w.Believed - w.Remaining).Abs()) > 0.001 {
-			cost += 2 * flaw
-		}
-		if i != late && i != late-1 && (!w.Live || w.Believed >= bad.Believed) {
-			cost += flaw
-		}
-	}
-	slices.Sort(left)
-	gap := left[1]
-	for i := range left[1:] {
-		gap = min(gap, left[i+1]-left[i])
-	}
-	return cost + max(0, share(victim.Believed)-0.7) - share(gap) // a very short bar has no space for its name
+	e.Params.Margin = 0
+	x := &example{seed: w.Seed, from: w.From, to: w.To}
+	return x, x.record(&e.Params, lease.Check)
 }
