@@ -2,9 +2,10 @@ package fence_test
 
 import (
 	"io/fs"
-	"os/exec"
 	"strings"
 	"testing"
+
+	"fence/internal/testenv"
 
 	"fence"
 )
@@ -14,7 +15,7 @@ func TestSourcesAreWhole(t *testing.T) {
 	const format = `{{if and .Module .Module.Main}}{{$p := slice .ImportPath (len .Module.Path)}}` +
 		`{{range .GoFiles}}{{$p}}/{{.}} {{end}}{{range .EmbedFiles}}{{$p}}/{{.}} {{end}}` +
 		`{{range .SFiles}}{{$p}}/{{.}} {{end}}{{end}}`
-	listed, err := exec.Command("go", "list", "-deps", "-f", format,
+	listed, err := testenv.Go("list", "-deps", "-f", format,
 		"./fencekit/...", "./plots/...", "./player/...", "./report", "./data", "./cmd/fence-kernel/...").Output()
 	files := strings.Fields(string(listed))
 	if err != nil || len(files) < 500 {

@@ -18,6 +18,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/interval"
 	"fence/fencekit/lease"
+	"fence/internal/testenv"
 )
 
 // named are the columns that come first, by the names and in the order that readers of the JSON form rely on.
@@ -163,7 +164,7 @@ func TestSameBytesOnAnyNumberOfCores(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
 	e := small(600) // more than two chunks
 	runs := []struct{ procs, workers int }{{1, 1}, {4, 8}, {1, 3}, {2, 2}, {3, 0}}
-	if testing.Short() {
+	if testenv.Short() {
 		e, runs = small(270), runs[:2]
 	}
 	want := map[string]string{}

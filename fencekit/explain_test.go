@@ -141,7 +141,7 @@ func TestAttemptsThatTheRunDoesNotReach(t *testing.T) {
 // TestFatesAddUpToTheCounters holds what the narrator says of each write to what the engine counts.
 func TestFatesAddUpToTheCounters(t *testing.T) {
 	trials := uint64(60)
-	if testing.Short() {
+	if testenv.Short() {
 		trials = 10
 	}
 	for _, c := range told {

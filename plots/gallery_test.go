@@ -28,7 +28,7 @@ type drawn struct {
 
 // fewer returns a smaller number in short mode, which the race detector runs in.
 func fewer(n, short int) int {
-	if testing.Short() {
+	if testenv.Short() {
 		return short
 	}
 	return n

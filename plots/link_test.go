@@ -2,7 +2,6 @@ package plots_test
 
 import (
 	"os"
-	"os/exec"
 	"strings"
 	"testing"
 
@@ -13,7 +12,7 @@ import (
 // function is enough to keep lanes, the lease model and all readers of recordings alive.
 func TestChartLinksNeitherLanesNorTheLeaseModel(t *testing.T) {
 	testenv.Slow(t)
-	build := exec.Command("go", "build", "-ldflags=-dumpdep", "-o", os.DevNull, "./testdata/histogramcell")
+	build := testenv.Go("build", "-ldflags=-dumpdep", "-o", os.DevNull, "./testdata/histogramcell")
 	edges, err := build.CombinedOutput()
 	if err != nil {
 		t.Fatalf("%v: %.2000s", err, edges)

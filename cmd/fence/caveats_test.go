@@ -84,7 +84,7 @@ func formsOf(cmd *cobra.Command) (forms []string) {
 func withOnePicture(forms []string, n int) []string {
 	kept := plots.Formats()[n%len(plots.Formats())]
 	return slices.DeleteFunc(forms, func(form string) bool {
-		return testing.Short() && cli.IsPicture(form) && form != kept
+		return testenv.Short() && cli.IsPicture(form) && form != kept
 	})
 }
 
@@ -146,7 +146,7 @@ func TestEveryCommandSavesACaveatInEveryFormat(t *testing.T) {
 		run := caveatRuns[name]
 		commands++
 		forms := withOnePicture(formsOf(cmd), commands)
-		if run.isSlow && testing.Short() {
+		if run.isSlow && testenv.Short() {
 			forms = forms[commands%len(forms):][:1]
 		}
 		for _, form := range forms {

@@ -1,6 +1,4 @@
-//go:build manual
-
-// The tests with this tag do all that the manual tells a reader to do, at full size. make test-all runs them.
+// These tests do all that the manual tells a reader to do.
 
 package main
 
@@ -116,7 +114,7 @@ func TestExamplesRun(t *testing.T) {
 				"--recompute") {
 				continue
 			}
-			if testing.Short() && (c.Name() == "report" || c.Name() == "claims") {
+			if testenv.Short() && (c.Name() == "report" || c.Name() == "claims") {
 				continue // other tests run them
 			}
 			line, _, _ = strings.Cut(line, "    ") // what it is about

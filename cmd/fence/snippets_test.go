@@ -1,5 +1,3 @@
-//go:build manual
-
 package main
 
 import (
@@ -73,7 +71,7 @@ func TestSnippetsOfTheManualAreCurrent(t *testing.T) {
 func runInScratch(t *testing.T, root, source string) string {
 	program := filepath.Join(t.TempDir(), "snippets")
 	WriteFile(t, program+".go", source)
-	if out, err := exec.Command("go", "build", "-C", root, "-o", program, program+".go").CombinedOutput(); err != nil {
+	if out, err := testenv.Go("build", "-C", root, "-o", program, program+".go").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	enterScratch(t, root)

@@ -171,6 +171,7 @@ func started(t *testing.T, args ...string) *process {
 	if err != nil {
 		t.Fatal(err)
 	}
+	testenv.DependOnModule()
 	p := &process{cmd: exec.Command(self, args...), done: make(chan struct{})}
 	p.cmd.Env, p.cmd.Dir, p.cmd.Stderr = append(os.Environ(), "FENCE_TEST_MAIN=1"), t.TempDir(), &p.errors
 	if p.out, err = p.cmd.StdoutPipe(); err != nil {

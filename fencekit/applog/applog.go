@@ -66,7 +66,7 @@
 // files. No verdict may contradict the truth, and the audit must find 95 % of the overlaps that the remaining lines
 // show. To test 10,000 logs:
 //
-//	FENCE_LONG=1 go test -v -run OnSpoiled ./fencekit/locks
+//	FENCE_TESTS=long go test -v -run OnSpoiled ./fencekit/locks
 //
 // # Design
 //

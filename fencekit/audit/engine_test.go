@@ -20,7 +20,7 @@ func TestEqualsTheEngine(t *testing.T) {
 	testenv.Slow(t)
 	sets := 500 // the engine's own oracle has its sets audited too
 	switch {
-	case testing.Short():
+	case testenv.Short():
 		sets = 200
 	case testenv.Long():
 		sets = 20000

@@ -338,7 +338,7 @@ func TestEveryZeroNamesWhatItNeeds(t *testing.T) {
 // without a margin is stopped by one of 4 ms.
 func TestTheMarginAbsorbsSlowClocks(t *testing.T) {
 	n, least := slowClocksMost, int64(10)
-	if testing.Short() {
+	if testenv.Short() {
 		n, least = n/5, 1
 	}
 	c := newChecker(t.Context(), Options{Seed: 1}, nil, nil)

@@ -114,7 +114,7 @@ func TestStructuralClaimsHoldForOtherSeeds(t *testing.T) {
 	}
 	n := uint64(2)
 	switch {
-	case testing.Short():
+	case testenv.Short():
 		n = 1
 	case testenv.Long():
 		n = 60

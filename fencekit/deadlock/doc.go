@@ -58,9 +58,9 @@
 //
 // The following test runs the correct algorithms in every message order, for every workload of three transactions on
 // three items. In workloads of more than five operations, central and snapshot deliver requests to a client's own site
-// immediately.
+// immediately, and central gets a tenth of those workloads, chosen by the version.
 //
-//	FENCE_LONG=1 go test -timeout 1h -run EveryOrder ./fencekit/deadlock
+//	FENCE_TESTS=long go test -timeout 1h -run EveryOrder ./fencekit/deadlock
 //
 // # Logs
 //

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"fence/fencekit/audit"
+	"fence/fencekit/dist"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
@@ -59,22 +60,39 @@ func promising(a protocol.Algorithm) *protocol.Family {
 	return &f
 }
 
-// None missed and none invented, in every order of messages. FENCE_LONG takes every workload of three transactions on three items,
-// and needs -timeout 1h.
+// sampleOfLarge returns all workloads of up to five operations, and every tenth of the others. The version chooses
+// which, so that each release tries other ones.
+func sampleOfLarge(t *testing.T, workloads []string) (sample []string) {
+	choice := int(dist.LabelHash(trace.Program) % 10)
+	t.Logf("%s takes the large workloads whose index ends in %d", trace.Program, choice)
+	for i, programs := range workloads {
+		if strings.Count(programs, "w") <= 5 || i%10 == choice {
+			sample = append(sample, programs)
+		}
+	}
+	return sample
+}
+
+// No deadlock is missed or invented, in any order of messages. The long size takes the workloads of three transactions
+// on three items, and needs -timeout 1h.
 func TestEveryOrder(t *testing.T) {
 	testenv.Slow(t)
 	workloads := []string{twoCycles}
-	if long {
+	if testenv.Long() {
 		workloads = slices.Concat(sliceutil.Map(sliceutil.UpTo(10), func(operations int) []string { return allPrograms(3, operations) })...)
 	}
 	for _, a := range correct {
 		t.Run(a.Name, func(t *testing.T) {
 			t.Parallel()
-			states := int64(0)
+			states, workloads := int64(0), workloads
+			if a.Name == "central" && testenv.Long() { // it would take three times as long as all others together
+				workloads = sampleOfLarge(t, workloads)
+			}
 			for _, programs := range workloads {
 				s := protocol.Setting{N: 3}
 				// With a time to think, a request to the client's own site is a move too. Surveys then make millions of states.
-				if surveys := a.Name == "central" || a.Name == "snapshot"; long && (!surveys || strings.Count(programs, "w") <= 5) {
+				surveys := a.Name == "central" || a.Name == "snapshot"
+				if testenv.Long() && (!surveys || strings.Count(programs, "w") <= 5) {
 					s = s.With("think", "1ms")
 				}
 				x, err := promising(a).Explore(t.Context(), a.Name, s.With("programs", programs), protocol.ExploreOptions{})
@@ -92,7 +110,7 @@ func TestEveryOrder(t *testing.T) {
 func TestCrowdedRuns(t *testing.T) {
 	testenv.Slow(t)
 	seeds := 8
-	if long {
+	if testenv.Long() {
 		seeds = 1000
 	}
 	for _, a := range correct {

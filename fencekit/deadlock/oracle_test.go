@@ -15,6 +15,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/testenv"
 )
 
 // written reads events such as "A hold x; D declare-deadlock members=A". A bare word is a lock.
@@ -146,7 +147,7 @@ func FuzzAudit(f *testing.F) {
 // when everybody who runs finishes at once.
 func TestOracleAgainstHindsight(t *testing.T) {
 	workloads, visited, deadlocks := []string{ring, twoCycles}, 0, 0
-	if long {
+	if testenv.Long() {
 		workloads = allPrograms(3, 6)
 	}
 	var visit func(programs string, turns []int, before int)

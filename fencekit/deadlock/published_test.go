@@ -11,8 +11,6 @@ import (
 	"fence/internal/testenv"
 )
 
-var long = testenv.Long()
-
 // The course notes of UNSW COMP9315: wait-die rolls back more often, and wound-wait undoes more work each time.
 func TestWaitDieAgainstWoundWait(t *testing.T) {
 	aborts, s := protocol.Count(protocol.Is(trace.KindAbort)), protocol.Setting{N: 6}.With("transactions", "20")
@@ -45,7 +43,7 @@ func TestGray(t *testing.T) {
 	if _, crowded := cyclesIn(t, 8, 4, 16, 1, 60); calm < 0.8 || crowded > 0.7 {
 		t.Errorf("%.2f of cycles have two members at low contention, %.2f at high", calm, crowded)
 	}
-	if !long {
+	if !testenv.Long() {
 		return
 	}
 	// Gray fixes the rate of arrivals at each node, and an action takes a step at every replica. By Little's law the number of concurrent

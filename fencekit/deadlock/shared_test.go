@@ -58,7 +58,8 @@ func TestEveryOrderWithSharedLocks(t *testing.T) {
 	for _, programs := range []string{"r(x) w(x); r(x) w(x); r(x)", "r(x) r(y); w(x); w(y) r(x)"} {
 		for _, a := range append(slices.Clip(correct), Family.Algorithms[0]) {
 			s := protocol.Setting{N: 3}.With("programs", programs)
-			if surveys := a.Name == "central" || a.Name == "snapshot"; long || !surveys { // as in TestEveryOrder
+			surveys := a.Name == "central" || a.Name == "snapshot"
+			if testenv.Long() || !surveys { // as in TestEveryOrder
 				s = s.With("think", "1ms").With("sites", "1")
 			}
 			x, err := promising(a).Explore(t.Context(), a.Name, s, protocol.ExploreOptions{})

@@ -4,7 +4,6 @@ package dist
 
 import (
 	"os"
-	"os/exec"
 	"regexp"
 	"strings"
 	"testing"
@@ -24,7 +23,7 @@ func TestNoProductIsFused(t *testing.T) {
 		architectures = append(architectures, "riscv64")
 	}
 	for _, arch := range architectures {
-		cmd := exec.Command("go", "build", "-gcflags=-S", "-o", os.DevNull)
+		cmd := testenv.Go("build", "-gcflags=-S", "-o", os.DevNull)
 		cmd.Args = append(cmd.Args, packages...)
 		cmd.Env = append(os.Environ(), "GOOS=linux", "GOARCH="+arch, "CGO_ENABLED=0")
 		listing, err := cmd.CombinedOutput()

@@ -55,7 +55,7 @@ func judgement(f *protocol.Family, l *trace.Log) string {
 func TestShortcutsAgreeWithTheGeneralPath(t *testing.T) {
 	testenv.Slow(t)
 	seeds := uint64(60)
-	if testing.Short() {
+	if testenv.Short() {
 		seeds = 8
 	}
 	var buffer simlog.Buffer

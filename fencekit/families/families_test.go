@@ -81,7 +81,7 @@ func TestFamiliesOfLogsThatNameNone(t *testing.T) {
 // TestFamilies throws 30 combinations of faults at each algorithm. This throws a thousand, in make long.
 func TestManyFaults(t *testing.T) {
 	if !testenv.Long() {
-		t.Skip("takes minutes; set FENCE_LONG")
+		t.Skip("takes minutes; set FENCE_TESTS=long")
 	}
 	for _, f := range families.All {
 		for _, a := range f.Algorithms {

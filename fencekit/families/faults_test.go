@@ -82,7 +82,7 @@ func runAndJudge(ctx context.Context, f *protocol.Family, algorithm string, s pr
 func TestNoFaultCausesAPanic(t *testing.T) {
 	testenv.Slow(t)
 	seeds := 8
-	if testing.Short() {
+	if testenv.Short() {
 		seeds = 2
 	}
 	if testenv.Long() {

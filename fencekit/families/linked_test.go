@@ -3,7 +3,6 @@ package families_test
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"reflect"
 	"regexp"
@@ -55,7 +54,7 @@ func TestOneJudgeWhateverIsLinked(t *testing.T) {
 		if err := os.WriteFile(file, []byte(strings.NewReplacer("ROOT", root, "ROOM", room).Replace(judge)), 0o644); err != nil {
 			t.Fatal(err)
 		}
-		out, err := exec.Command("go", append([]string{"run", file}, logs...)...).CombinedOutput()
+		out, err := testenv.Go(append([]string{"run", file}, logs...)...).CombinedOutput()
 		lines := slices.Collect(strings.Lines(string(out)))
 		if err != nil || len(lines) != len(logs) {
 			t.Fatalf("%s: %v\n%s", room, err, out)

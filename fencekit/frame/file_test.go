@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/internal/testenv"
 )
 
 // put writes a file of a folder.
@@ -217,7 +218,7 @@ func TestWriteFileLeavesNothingBehindWhenItFails(t *testing.T) {
 		{"x.csv", must(t)(f.With(frame.Strings("s", []string{"\x00", "", "", ""}))),
 			`column "s", row 0: "\x00" has a NUL byte or is not UTF-8`},
 	} {
-		dir := t.TempDir()
+		dir := testenv.RealTempDir(t)
 		for _, sub := range []string{"folder.csv", "beside.csv.meta.json"} {
 			if err := os.Mkdir(filepath.Join(dir, sub), 0o700); err != nil {
 				t.Fatal(err)

@@ -186,7 +186,7 @@ func TestHTMLIsCutInTheMiddle(t *testing.T) {
 			t.Errorf("%d × %d: %d rows × %d columns that end in %q, want %d × %d and %q", c.rows, c.columns,
 				len(p.rows), len(last), last[len(last)-1], c.wantRows, c.wantColumns, c.last)
 		}
-		if testing.Short() && c.rows > 1000 {
+		if testenv.Short() && c.rows > 1000 {
 			continue // the reader of this test is slow
 		}
 		whole := mustRead(t, written(t, func(w *bytes.Buffer) error { return f.WriteHTML(w) }))
@@ -241,7 +241,7 @@ func TestHTMLCountsTheMissingOfTheWholeFrame(t *testing.T) {
 
 func TestHTMLCutsALongCell(t *testing.T) {
 	long := strings.Repeat("ö<", 1<<19)
-	if testing.Short() {
+	if testenv.Short() {
 		long = long[:3<<14]
 	}
 	f := must(t)(frame.New(frame.Strings(long, []string{long, "short"})))

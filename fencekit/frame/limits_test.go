@@ -96,7 +96,7 @@ func (h heapAtEnd) Read([]byte) (int, error) {
 
 func TestBlankSpaceIsReadInLittleMemory(t *testing.T) {
 	size := int64(64 << 20)
-	if testing.Short() {
+	if testenv.Short() {
 		size = 4 << 20 // still eight times what may be held
 	}
 	for _, c := range []struct {

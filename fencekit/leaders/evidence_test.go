@@ -135,7 +135,7 @@ func TestNoExcerptGivesAFalseCause(t *testing.T) {
 		folder, host := filepath.Split(name)
 		lines := slices.Collect(strings.Lines(recordedLoss(t, filepath.Clean(folder), host)[host]))
 		for first := range lines {
-			if testing.Short() && first%4 != 0 {
+			if testenv.Short() && first%4 != 0 {
 				continue
 			}
 			for _, length := range []int{3, 12} {

@@ -23,7 +23,7 @@ const ms = time.Millisecond
 // oracleCases is how many parameter sets the engine and the oracle are compared on.
 func oracleCases() int {
 	switch {
-	case testing.Short():
+	case testenv.Short():
 		return 300
 	case testenv.Long():
 		return 2100
@@ -40,7 +40,8 @@ type oracleCase struct {
 }
 
 func (c *oracleCase) String() string {
-	return fmt.Sprintf("case %d (%s), again by: go test ./fencekit/lease -run 'TestEngineEqualsOracle/^%d$'", c.number,
+	return fmt.Sprintf("case %d (%s), again by: FENCE_TESTS=long go test ./fencekit/lease "+
+		"-run 'TestEngineEqualsOracle/^%d$'", c.number,
 		c.family, c.number)
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/internal/faultsource"
+	"fence/internal/testenv"
 )
 
 // ties returns a distribution over a few whole milliseconds, so that equal instants abound.
@@ -63,7 +64,7 @@ func randomParams(rng *rand.Rand) Params {
 // The fast loop must equal the general one, and the fast judge the one that reports every fate.
 func TestFastEqualsGeneral(t *testing.T) {
 	n := 6000
-	if testing.Short() {
+	if testenv.Short() {
 		n = 600
 	}
 	quick := 0
@@ -105,7 +106,7 @@ func TestFastEqualsGeneral(t *testing.T) {
 // A trial draws an attempt when it is granted, and counts what the whole schedule comes to.
 func TestTrialsDrawWhatIsGranted(t *testing.T) {
 	n := 2000
-	if testing.Short() {
+	if testenv.Short() {
 		n = 300
 	}
 	for i := range n {

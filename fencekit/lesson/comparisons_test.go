@@ -16,6 +16,7 @@ import (
 	"fence/fencekit/lesson"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/testenv"
 )
 
 // decisions has every form of comparison that a process may say, with the signs that justify its conclusion by the
@@ -145,7 +146,7 @@ func saidBy(t *testing.T, f *protocol.Family, a *protocol.Algorithm, seeds uint6
 
 func TestEveryComparisonIsTrueAndDecides(t *testing.T) {
 	seeds := uint64(20)
-	if testing.Short() {
+	if testenv.Short() {
 		seeds = 2
 	}
 	checked := 0

@@ -96,7 +96,7 @@ func (d deployment) warns(risks lockspec.Risks) bool {
 
 func TestTwoLeadersAgreesWithAPartitionAtTheDefaults(t *testing.T) {
 	outages := []time.Duration{time.Minute, 45 * time.Second, 5 * time.Minute}
-	if testing.Short() {
+	if testenv.Short() {
 		outages = outages[:1]
 	}
 	for _, p := range renewal.Presets() {
@@ -153,7 +153,7 @@ func drawSettings(rng *rand.Rand, p renewal.Preset) (l renewal.Lease, job time.D
 
 func TestAdviceIsNeverMoreHopefulThanAPartition(t *testing.T) {
 	draws := 16
-	if testing.Short() {
+	if testenv.Short() {
 		draws = 1
 	} else if testenv.Long() {
 		draws = 200
@@ -171,7 +171,7 @@ func TestAdviceIsNeverMoreHopefulThanAPartition(t *testing.T) {
 					checkProposal(t, s)
 				}
 			}
-			if overlaps == 0 && !testing.Short() && p.Name != "zookeeper" { // its holder always stops in time
+			if overlaps == 0 && !testenv.Short() && p.Name != "zookeeper" { // its holder always stops in time
 				t.Error("no run had two leaders, so the test shows nothing")
 			}
 		})

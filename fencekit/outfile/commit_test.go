@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"fence/internal/testenv"
 )
 
 // TestMain lets the test binary stand in for a program that dies in the middle of a commit.
@@ -115,7 +117,7 @@ func TestAllOrNone(t *testing.T) {
 
 // When what stood there cannot be put back either, the error says so and where it is, and it is not thrown away.
 func TestWhatCannotBePutBackIsKept(t *testing.T) {
-	dir := t.TempDir()
+	dir := testenv.RealTempDir(t)
 	put(t, filepath.Join(dir, "a"), "old", 0o600)
 	files := []*File{create(t, filepath.Join(dir, "a"), "new"), create(t, filepath.Join(dir, "b"), "new")}
 	err := commit(files, unless(2, 3))

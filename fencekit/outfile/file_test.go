@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"fence/internal/testenv"
 )
 
 // put writes a file with permissions, whatever the process takes from new files.
@@ -130,7 +132,7 @@ func TestLinksAreFollowed(t *testing.T) {
 // them would be one of nothing; then what they forbid must work instead.
 func TestWhatCannotBeWrittenIsRefusedAtOnce(t *testing.T) {
 	super := os.Geteuid() == 0
-	dir := t.TempDir()
+	dir := testenv.RealTempDir(t)
 	put(t, filepath.Join(dir, "plain"), "old", 0o666)
 	put(t, filepath.Join(dir, "readonly"), "old", 0o444)
 	put(t, filepath.Join(dir, "closed", "old"), "old", 0o666)
@@ -200,7 +202,7 @@ func TestPipesAndDevicesAreWrittenDirectly(t *testing.T) {
 
 // A write that failed is not forgotten by the time of the commit, though nobody has looked at its error.
 func TestAFileWithAFailedWriteIsNotCommitted(t *testing.T) {
-	dir := t.TempDir()
+	dir := testenv.RealTempDir(t)
 	path := put(t, filepath.Join(dir, "x"), "old", 0o600)
 	before := tree(t, dir)
 	f := create(t, path, "the first half, ")

@@ -216,7 +216,7 @@ func TestExploreAgainstPlainStates(t *testing.T) {
 	switch {
 	case testenv.Long():
 		spaces = 3000
-	case testing.Short():
+	case testenv.Short():
 		spaces = 40
 	}
 	done, all, slow := 0, 0, 0

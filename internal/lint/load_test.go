@@ -13,13 +13,14 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"os/exec"
 	"path"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
+
+	"fence/internal/testenv"
 )
 
 // source is one Go file.
@@ -157,7 +158,7 @@ func (p *pkg) check(exports map[string]string) error {
 func exportData(t *testing.T, packages ...string) map[string]string {
 	t.Helper()
 	args := append([]string{"list", "-export", "-deps", "-json=ImportPath,Export"}, packages...)
-	cmd := exec.Command("go", args...)
+	cmd := testenv.Go(args...)
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()

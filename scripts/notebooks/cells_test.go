@@ -94,6 +94,12 @@ func (s *session) run(cases ...cellCase) {
 	}
 }
 
+// The GitHub workflow runs this test on macOS.
+func TestOneCell(t *testing.T) {
+	t.Parallel()
+	startSession(t).run(cellCase{code: `study.Sweep("postures=check").Select("aborted")`, shows: "1,066"})
+}
+
 // Each cell costs a build, so these tests combine cases, and leave to package cells what needs no running program.
 
 func TestBareCellsShowValues(t *testing.T) {

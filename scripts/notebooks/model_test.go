@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -57,7 +56,7 @@ func runModel(t *testing.T, source string) study.Table {
 		t.Fatal(err)
 	}
 	var stderr strings.Builder
-	cmd := exec.CommandContext(t.Context(), "go", "run", path)
+	cmd := testenv.Go("run", path)
 	cmd.Stderr = &stderr
 	csv, err := cmd.Output()
 	if err != nil {

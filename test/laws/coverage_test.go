@@ -19,7 +19,7 @@ func repetitions() int {
 	switch {
 	case testenv.Long():
 		return 1000
-	case testing.Short():
+	case testenv.Short():
 		return 20
 	}
 	return 60

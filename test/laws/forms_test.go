@@ -22,7 +22,7 @@ type program string
 
 func build(t *testing.T) program {
 	path := filepath.Join(t.TempDir(), "fence.exe")
-	if out, err := exec.Command("go", "build", "-o", path, "fence/cmd/fence").CombinedOutput(); err != nil {
+	if out, err := testenv.Go("build", "-o", path, "fence/cmd/fence").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	return program(path)

@@ -133,7 +133,7 @@ func randomProgram(r *dist.Stream) (text, want string) {
 func TestRandomProgramsAgainstCopies(t *testing.T) {
 	testenv.Slow(t)
 	programs, crashed := 300, 6
-	if testing.Short() {
+	if testenv.Short() {
 		programs, crashed = 100, 1
 	}
 	r := dist.NewStream(1, "programs")

@@ -7,11 +7,12 @@ import (
 	"go/types"
 	"io"
 	"os"
-	"os/exec"
 	"reflect"
 	"slices"
 	"strings"
 	"testing"
+
+	"fence/internal/testenv"
 )
 
 // Names lists what the packages export that match patterns of the go command. It leaves out those that a user
@@ -24,13 +25,7 @@ func Names(t testing.TB, patterns ...string) (lines []string) {
 			paths = append(paths, path)
 		}
 	}
-	const format = "{{.Export}}\t{{.Dir}}"
-	for i, line := range goList(t, format, append([]string{"-export"}, paths...)...) {
-		export, folder, _ := strings.Cut(line, "\t")
-		// go test keeps a result until something changes that the test itself has read.
-		if _, err := os.ReadDir(folder); err != nil {
-			t.Fatal(err)
-		}
+	for i, export := range goList(t, "{{.Export}}", append([]string{"-export"}, paths...)...) {
 		open := func(string) (io.ReadCloser, error) { return os.Open(export) }
 		p, err := importer.ForCompiler(token.NewFileSet(), "gc", open).Import(paths[i])
 		if err != nil {
@@ -47,7 +42,7 @@ func Names(t testing.TB, patterns ...string) (lines []string) {
 func goList(t testing.TB, format string, args ...string) []string {
 	t.Helper()
 	var stderr strings.Builder
-	cmd := exec.Command("go", append([]string{"list", "-buildvcs=false", "-f", format}, args...)...)
+	cmd := testenv.Go(append([]string{"list", "-buildvcs=false", "-f", format}, args...)...)
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if err != nil {

@@ -2,7 +2,6 @@ package sweepcache
 
 import (
 	"io/fs"
-	"os/exec"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -17,7 +16,7 @@ import (
 func engineFiles(t *testing.T) []string {
 	const format = `{{if and .Module .Module.Main}}{{$dir := slice .ImportPath (len .Module.Path)}}` +
 		`{{range .GoFiles}}{{$dir}}/{{.}} {{end}}{{range .EmbedFiles}}{{$dir}}/{{.}} {{end}}{{end}}`
-	list := exec.Command("go", "list", "-deps", "-f", format, "./internal/experiment/sweepspec", "./fencekit/families")
+	list := testenv.Go("list", "-deps", "-f", format, "./internal/experiment/sweepspec", "./fencekit/families")
 	list.Dir = "../../.."
 	listed, err := list.Output()
 	must(t, err)

@@ -178,7 +178,7 @@ func TestSubsetsKeepEveryGlyph(t *testing.T) {
 	testenv.Slow(t)
 	random := rand.New(rand.NewPCG(1, 2))
 	faces := liberation.Collection()
-	if testing.Short() {
+	if testenv.Short() {
 		faces = faces[:1]
 	}
 	for _, face := range faces {

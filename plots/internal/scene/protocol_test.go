@@ -486,7 +486,7 @@ func TestProtocolAltTellsOfSections(t *testing.T) {
 
 // seedsOf returns a number of seeds, a smaller one in short mode, which the race detector runs in.
 func seedsOf(n, short uint64) uint64 {
-	if testing.Short() {
+	if testenv.Short() {
 		return short
 	}
 	return n

@@ -75,7 +75,7 @@ func flaws(l *layout) (found []string) {
 func TestNoLineCrossesATextOfAnyLesson(t *testing.T) {
 	for _, f := range families.All {
 		for i, name := range f.AlgorithmNames() {
-			if testing.Short() && i%3 > 0 {
+			if testenv.Short() && i%3 > 0 {
 				continue
 			}
 			d := lessonDiagram(t, f.Name, name)

@@ -41,7 +41,7 @@ func newWorkspace(t *testing.T) workspace {
 	}
 	w := workspace{t, Builder{Output: filepath.Join(top, "cell", "cell"), Folder: filepath.Join(top, "private"),
 		Recorder: self, Stopped: func() bool { return false },
-		Command: func(args ...string) *exec.Cmd { return exec.Command("go", args...) }}}
+		Command: func(args ...string) *exec.Cmd { return testenv.Go(args...) }}}
 	t.Chdir(top)
 	w.write("cell/go.work", "go 1.26\nuse .\nuse ../lib\n")
 	w.write("cell/go.mod", "module cell\ngo 1.26\nrequire other v0.0.0\nreplace other => ../other\n")

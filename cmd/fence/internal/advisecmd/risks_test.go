@@ -110,7 +110,7 @@ func TestEveryFormOfEveryQuestionStatesEachRiskOnce(t *testing.T) {
 		if questions == nil {
 			questions = allQuestions
 		}
-		if testing.Short() { // each risk once, moving on through the questions and the forms
+		if testenv.Short() { // each risk once, moving on through the questions and the forms
 			questions, forms = []string{questions[i%len(questions)]}, []string{forms[i%len(forms)]}
 		}
 		t.Run(c.name, func(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"maps"
 	"os"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -47,6 +48,9 @@ func TestWhatCannotBeWrittenIsSaidInTheWordsOfTheProgram(t *testing.T) {
 		{"compare --trials 2 -o no/x.csv", "fence: output = \"no/x.csv\": cannot be written: no such file or directory\n"},
 		{"report -o x.csv/out", "fence: output = \"x.csv/out\": cannot be written: not a directory\n"},
 	} {
+		if c.want == full && runtime.GOOS != "linux" {
+			continue // macOS has no such device
+		}
 		r := Fence(strings.Fields(c.args)...)
 		if r.Code != cli.ExitBadInput || r.Errors != c.want || r.Out != "" {
 			t.Errorf("%s: got %+v, want %q", c.args, r, c.want)

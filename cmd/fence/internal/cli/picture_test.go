@@ -31,7 +31,7 @@ func TestPicturesAreWritten(t *testing.T) {
 	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	commands := pictured
-	if testing.Short() {
+	if testenv.Short() {
 		commands = []string{pictured[0], pictured[9], pictured[11]}
 	}
 	for _, args := range commands {

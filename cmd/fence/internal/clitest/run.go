@@ -19,6 +19,7 @@ import (
 	root "fence"
 	"fence/cmd/fence/internal/cli"
 	"fence/cmd/fence/internal/rootcmd"
+	"fence/internal/testenv"
 )
 
 // A Result holds the exit code and the output of one run of the program.
@@ -32,7 +33,7 @@ func Fence(args ...string) Result { return FenceWith(context.Background(), "", a
 
 // FewTrials bounds the tables that take many trials in short mode, in which no test looks at their figures.
 func FewTrials() int {
-	if testing.Short() {
+	if testenv.Short() {
 		return 1000
 	}
 	return 0
@@ -40,7 +41,7 @@ func FewTrials() int {
 
 // CoarseDPI is the resolution of the report's figures in short mode, in which no test looks at their pixels.
 func CoarseDPI() int {
-	if testing.Short() {
+	if testenv.Short() {
 		return 30
 	}
 	return 0

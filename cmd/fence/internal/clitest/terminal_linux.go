@@ -16,6 +16,7 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	"fence/cmd/fence/internal/rootcmd"
+	"fence/internal/testenv"
 )
 
 // What the viewer tells a terminal.
@@ -122,6 +123,7 @@ func (p *PTY) Waits(text string) string {
 // Start runs the program on the terminal.
 func (p *PTY) Start(args ...string) *exec.Cmd {
 	p.t.Helper()
+	testenv.DependOnModule()
 	cmd := exec.Command(os.Args[0], args...)
 	cmd.Env = append(os.Environ(), "FENCE_TEST_MAIN=1")
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = p.Term, p.Term, p.Term

@@ -76,7 +76,7 @@ func TestReportIsWhole(t *testing.T) {
 		t.Errorf("files:\ngot  %v\nwant %v", got, want)
 	}
 	page := Files(t)["deep/out/report.md"]
-	if !testing.Short() { // the figures are those of all trials
+	if !testenv.Short() { // the figures are those of all trials
 		golden.Check(t, "testdata/report.md", page)
 	}
 	var origins []struct {
@@ -186,7 +186,7 @@ func TestReportOverAnEarlierOne(t *testing.T) {
 
 func TestParagraphsFollowTheFigures(t *testing.T) {
 	testenv.Slow(t)
-	if testing.Short() {
+	if testenv.Short() {
 		return // the figures are those of all trials
 	}
 	first := ReportFiles(t)
@@ -212,7 +212,7 @@ func TestParagraphsFollowTheFigures(t *testing.T) {
 func TestParagraphsAboutMargins(t *testing.T) {
 	testenv.Slow(t)
 	written := ReportFiles(t)
-	if testing.Short() {
+	if testenv.Short() {
 		return // the figures are those of all trials
 	}
 	page := strings.ReplaceAll(written["report.md"], "\n", " ")

@@ -13,6 +13,7 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/internal/testenv"
 )
 
 // BenchmarkAudit runs the program on one core, on a million events of several shapes. A shape is a few lines that are
@@ -75,7 +76,7 @@ func BenchmarkAudit(b *testing.B) {
 // builtProgram builds fence. Only a process of its own shows how much memory a command takes.
 func builtProgram(b *testing.B) string {
 	program := filepath.Join(b.TempDir(), "fence")
-	if out, err := exec.Command("go", "build", "-o", program, "../..").CombinedOutput(); err != nil {
+	if out, err := testenv.Go("build", "-o", program, "../..").CombinedOutput(); err != nil {
 		b.Fatalf("%v: %s", err, out)
 	}
 	return program

@@ -27,7 +27,7 @@ func TestTheSuggestedAdviseCommandRuns(t *testing.T) {
 	const paused = "acquires: got the lock\nloses: lost the lock\nstalls:\n  holder silent: blocked for {took}\n"
 	const slow = "acquires: got the lock until {until}\nreleases: freed the lock\n"
 	presets, leases := []string{"", "dynamodb", "shedlock"}, []string{"500ms", "1.9s", "10s", "10.5s"}
-	if testing.Short() {
+	if testenv.Short() {
 		presets, leases = []string{""}, []string{"10s"}
 	} else if testenv.Long() {
 		presets, leases = append(AllPresets(), ""), append(leases, "50ms", "1s", "3s", "20s", "10m")

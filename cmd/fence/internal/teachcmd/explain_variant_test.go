@@ -66,7 +66,7 @@ func TestEveryTopicHasAQuestionAndALessonFile(t *testing.T) {
 		}
 		WriteFile(t, "lesson.yaml", MustRun(t, Words(variant+"--print")...))
 		MustRun(t, "explain", "lesson.yaml")
-		if !testing.Short() {
+		if !testenv.Short() {
 			MustRun(t, Words(variant+"--question -f svg")...)
 			MustRun(t, Words(variant+"--question -f html")...)
 			MustRun(t, Words(variant+"-f svg")...)

@@ -35,7 +35,7 @@ func sheet(t testing.TB, topic string, number int) *Sheet {
 // eachSheet calls check for the first variants of every topic.
 func eachSheet(t *testing.T, check func(*testing.T, *Sheet)) {
 	count := 100
-	if testing.Short() {
+	if testenv.Short() {
 		count = 3
 	} else if testenv.Long() {
 		count = 400
@@ -136,7 +136,7 @@ func TestSheetsNeverChange(t *testing.T) {
 	}
 	for _, topic := range Topics() {
 		check(topic+".yaml", solvedFile(sheet(t, topic, 1)))
-		if testing.Short() {
+		if testenv.Short() {
 			continue
 		}
 		digest := sha256.New()
