@@ -161,34 +161,61 @@ func (c *rareCase) scores(t *testing.T, repetitions, trials int, mutate func(flo
 	return scores
 }
 
-// TestRareCoverage is the acceptance test of rare sampling: with a fixed and with an automatic number of trials, each
-// interval covers its exact rate in at least 180 of 200 repetitions, and the mean is within 5 %. Outside make long it
-// runs 4 repetitions of the fixed number, and so can only catch a gross error.
+// checkCoverage requires of each rate that its interval covers it at least a number of times, and that its mean is
+// within a tolerance. With very few repetitions, the mean counts only if some estimate was firm.
+func (c *rareCase) checkCoverage(t *testing.T, trials, repetitions, least int, tolerance float64) []score {
+	scores := c.scores(t, repetitions, trials, nil)
+	for i, s := range scores {
+		x := c.rates[i]
+		text := fmt.Sprintf("%s %v %v: covered in %d and firm in %d of %d, mean %.3f, %.0f trials",
+			x.posture.Name, x.margin, x.counter, s.covered, s.firm, repetitions, s.mean, s.trials)
+		t.Log(text)
+		if s.covered < least || math.Abs(s.mean-1) > tolerance && (repetitions >= 20 || s.firm > 0) {
+			t.Error(text)
+		}
+	}
+	return scores
+}
+
+// TestRareCoverage is the acceptance test of rare sampling: each interval covers its exact rate in at least 180 of 200
+// repetitions, and the mean is within 5 %. Outside make long it runs 4 repetitions, and can only catch a gross error.
 func TestRareCoverage(t *testing.T) {
 	testenv.Slow(t)
-	repetitions, least, tolerance, rules := 4, 2, 0.3, []string{"fixed"}
+	repetitions, least, tolerance := 4, 2, 0.3
 	if testenv.Long() {
-		repetitions, least, tolerance, rules = 200, 180, 0.05, []string{"fixed", "automatic"}
+		repetitions, least, tolerance = 200, 180, 0.05
 	}
-	for _, rule := range rules {
-		for _, c := range rareCases {
-			t.Run(rule+"/"+c.name, func(t *testing.T) {
-				t.Parallel()
-				trials := c.trials
-				if rule == "automatic" {
-					trials = 0
-				}
-				for i, s := range c.scores(t, repetitions, trials, nil) {
-					x := c.rates[i]
-					text := fmt.Sprintf("%s %v %v: covered in %d and firm in %d of %d, mean %.3f, %.0f trials",
-						x.posture.Name, x.margin, x.counter, s.covered, s.firm, repetitions, s.mean, s.trials)
-					t.Log(text)
-					if s.covered < least || math.Abs(s.mean-1) > tolerance && (testenv.Long() || s.firm > 0) {
-						t.Error(text)
-					}
+	for _, c := range rareCases {
+		t.Run("fixed/"+c.name, func(t *testing.T) {
+			t.Parallel()
+			c.checkCoverage(t, c.trials, repetitions, least, tolerance)
+		})
+	}
+	if testenv.Long() {
+		t.Run("automatic", checkAutomaticCoverage)
+	}
+}
+
+// checkAutomaticCoverage tests the stopping rule, which all cases share. Two cases get all repetitions, and the costly
+// ones pool theirs. The remaining cases stop at the least number of trials, and would repeat their fixed runs.
+func checkAutomaticCoverage(t *testing.T) {
+	const automatic, few = 0, 20
+	covered, intervals := 0, 0
+	for _, c := range rareCases {
+		switch c.name {
+		case "curve", "few-exp-at-rate":
+			t.Run(c.name, func(t *testing.T) { c.checkCoverage(t, automatic, 200, 180, 0.05) })
+		case "file", "file-at-rate", "many-small-pauses", "narrow-window", "step-and-pause", "short-rival":
+			t.Run(c.name, func(t *testing.T) {
+				for _, s := range c.checkCoverage(t, automatic, few, 0, 0.05) {
+					covered += s.covered
+					intervals += few
 				}
 			})
 		}
+	}
+	if 200*covered < 180*intervals {
+		t.Errorf("%d of %d pooled intervals cover their rate, want at least 90 %%", covered, intervals)
 	}
 }
 

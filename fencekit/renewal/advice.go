@@ -140,6 +140,16 @@ func Advise(q Question) (*Advice, error) { return q.answer(samples) }
 
 // answer is Advise with the number of random samples that estimate each chance to lose the lease.
 func (q Question) answer(samples int) (*Advice, error) {
+	a, err := q.estimate(samples)
+	if err != nil {
+		return nil, err
+	}
+	a.addRisks(a.harm)
+	return a, nil
+}
+
+// estimate returns the advice without its risks, which take most of the time.
+func (q Question) estimate(samples int) (*Advice, error) {
 	if err := q.Validate(); err != nil {
 		return nil, err
 	}
@@ -167,10 +177,14 @@ func (q Question) answer(samples int) (*Advice, error) {
 		a.add(a.Proposed, a.asItIs(proposed, "proposed, "+Seconds(proposed.Lasts)))
 	}
 	a.Remarks = slices.Concat(repeatedPauses, repeatedOutages, a.remarks())
-	a.assessmentMark = lockspec.NewMark(a.assess())
+	return a, nil
+}
+
+// addRisks completes an estimate. harm says what a variant of the system does to the losses, as [Advice.harm] does.
+func (a *Advice) addRisks(harm func(modelled, variant *Lease) string) {
+	a.assessmentMark = lockspec.NewMark(a.assess(harm))
 	lockspec.Of(a).Omitted, lockspec.Of(a).Promises = a.notConsidered(), a.given.Promises()
 	a.Warnings = warningsOf(lockspec.Of(a).Stated)
-	return a, nil
 }
 
 func (a *Advice) add(l *Lease, o Option) {

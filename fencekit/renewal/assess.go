@@ -135,9 +135,9 @@ func warningsOf(risks lockspec.Risks) []string {
 }
 
 // assess returns the risks of each option.
-func (a *Advice) assess() *lockspec.Assessment {
+func (a *Advice) assess(harm func(modelled, variant *Lease) string) *lockspec.Assessment {
 	hasOutages := a.outages.records != nil
-	c := concern{pause: a.Longest, outage: hasOutages, errors: hasOutages, rates: true, harm: a.harm}
+	c := concern{pause: a.Longest, outage: hasOutages, errors: hasOutages, rates: true, harm: harm}
 	current := c.candidate(currentLabel, a.given)
 	rows, advised := make([]candidate, len(a.tried)), 0
 	for i, l := range a.tried {

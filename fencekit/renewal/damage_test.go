@@ -356,7 +356,11 @@ func (c *damageCase) ask(files []string) (*Advice, error) {
 		}
 	}
 	q.Target = 1
-	return q.answer(200)
+	a, err := q.estimate(200)
+	if err == nil {
+		a.addRisks(func(_, _ *Lease) string { return "" }) // the losses of variants are slow, and are not judged here
+	}
+	return a, err
 }
 
 // judge returns how the answer for the damaged files came out, or why it is wrong.

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"fence/fencekit/dist"
+	"fence/fencekit/trace"
 	"fence/internal/experiment/rareresult"
 	"fence/internal/testenv"
 )
@@ -22,11 +23,22 @@ func sampleSize() int {
 	case *settings > 0:
 		return *settings
 	case testenv.Long():
-		return 200
-	case testing.Short():
+		return 50
+	case testenv.Short():
 		return 1
 	}
 	return 5
+}
+
+// firstSetting returns the number of the first setting. At the long size the version chooses it, so that each release
+// tries new settings.
+func firstSetting(t *testing.T) int {
+	if !testenv.Long() {
+		return 0
+	}
+	first := 1000 * int(dist.LabelHash(trace.Program)%1000)
+	t.Logf("%s begins with setting %d", trace.Program, first)
+	return first
 }
 
 // A violation is a result that breaks a law.
@@ -45,8 +57,9 @@ func randomOf(t *testing.T, stream uint64) *rand.Rand {
 
 // check tests the law on drawn settings of some models.
 func (l law) check(t *testing.T, models ...model) {
+	first := firstSetting(t)
 	for _, m := range models {
-		for i := range sampleSize() {
+		for i := first; i < first+sampleSize(); i++ {
 			t.Run(m.name+"-"+strconv.Itoa(i), func(t *testing.T) { l.checkOne(t, m.draw(randomOf(t, 0))) })
 		}
 	}

@@ -136,7 +136,7 @@ func silenced(r *rand.Rand, changes []change, name, value string) (shortest ques
 // A knob may lack an effect by chance. So this starts from settings in which it has one, and looks for a value of
 // another knob that always removes it.
 func TestAKnobWithoutEffectIsWarnedOf(t *testing.T) {
-	if sampleSize() < 100 {
+	if !testenv.Long() && sampleSize() < 100 {
 		t.Skip("finding the settings takes minutes; use make long, or -settings 100")
 	}
 	const locksBase = "algorithm=plain n=3 runs=1 until=5m renew=3s pause=exp(10s) "
@@ -154,8 +154,8 @@ func TestAKnobWithoutEffectIsWarnedOf(t *testing.T) {
 	}
 }
 
-// isSampled reports whether to try a pair of knobs. A sample of 100 settings or more tries them all.
-func isSampled(r *rand.Rand) bool { return r.IntN(100) < sampleSize() }
+// isSampled reports whether to try a pair of knobs. The long size and 100 settings or more try them all.
+func isSampled(r *rand.Rand) bool { return r.IntN(100) < sampleSize() || testenv.Long() }
 
 func checkSwitches(t *testing.T, k knob, questions []question) {
 	t.Parallel()

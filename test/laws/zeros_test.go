@@ -47,7 +47,8 @@ func report(t *testing.T, all []violation) {
 
 // eachSetting runs a subtest for each of some settings. A setting is cheap, so there are more than for other laws.
 func eachSetting(t *testing.T, name string, test func(t *testing.T, r *rand.Rand)) {
-	for i := range 8 * sampleSize() {
+	first := firstSetting(t)
+	for i := first; i < first+8*sampleSize(); i++ {
 		t.Run(name+"-"+strconv.Itoa(i), func(t *testing.T) { test(t, randomOf(t, 0)) })
 	}
 }
