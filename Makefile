@@ -1,6 +1,5 @@
-# `make` lists the main targets, which are those with a ## comment. The others follow them here, each with a comment,
-# and docs/contributing/testing.md has a table of them.
-# CI runs `make install-tools`, then `make test test-all`.
+# `make` lists the main targets, which are those with a ## comment. The others follow them here, each with a comment.
+# CI runs `make install-tools`, then `make test-all`, which runs `make test` at the normal size.
 #
 # No test is named here. Tests declare that they are slow, long or concurrent: see package internal/testenv.
 
@@ -29,74 +28,65 @@ only = $(shell $(PACKAGES) | grep -E '/($(1))$$')
 except = $(shell $(PACKAGES) | grep -vE '/($(1))$$')
 
 LIVE_NEEDS := etcd redis-server postgres flake8 mypy redis-py
-NEEDS := node npm gcc pandas matplotlib poppler chromium firefox jupyter jupyterlab dpkg-deb help2man zip $(LIVE_NEEDS)
-TOOLS := $(NEEDS) simpy
+NEEDS := node npm gcc pandas matplotlib poppler chromium firefox jupyter jupyterlab $(LIVE_NEEDS)
+TOOLS := $(NEEDS) simpy dpkg-deb help2man zip
 TYPED_PYTHON := test/bench/peers/simpy_leader.py
-TAGS := manual,interop,browser,notebook,container,qemu
+TAGS := interop,browser,notebook,container,qemu
 # Sets up the notebook kernel without gopls, which only adds to completion.
 KERNEL := go run ./cmd/fence lab --setup-only --no-completion
-# Vet is part of `make lint`. Without -vet=off, go test would run it again on every dependency.
-GOTEST := go test -vet=off -count=1
-SUITE_FLAGS := -vet=off -count=1 -tags manual
-
-# These targets build with the flags of a release, so that each package is compiled once for the tests, the release and
-# the kernels of dist-test. The compiler, linker and tests have small heaps, and run faster with fewer collections.
-RELEASE_FLAGS := -trimpath -gcflags=all=-dwarf=false
-SHARED_BUILD := test test-all install-tools long-parallel long-browser long-kernel fuzz
-$(SHARED_BUILD): export GOFLAGS := $(shell go env GOFLAGS) $(RELEASE_FLAGS)
-$(SHARED_BUILD): export CGO_ENABLED := 0
-$(SHARED_BUILD): export GOGC := 400
-# Most of a first `make test` is spent compiling, which takes a third less without inlining. The packages in which the
-# tests spend much time, such as the runtime, keep it. test-all needs the release's flags anyway, and uses only those.
-NOT_INLINED = $(shell go list -m) crypto net github.com gonum.org codeberg.org google.golang.org go.etcd.io
-export IN_TEST_ALL ?= $(filter test-all,$(MAKECMDGOALS))
-unit: export GOGC := 800
-ifeq ($(IN_TEST_ALL),)
-unit: export GOFLAGS := $(shell go env GOFLAGS) $(foreach root,$(NOT_INLINED),'-gcflags=$(root)/...=-l -dwarf=false')
-endif
+# Vet is part of `make lint`, and CI does not trust cached results.
+TEST_FLAGS := -vet=off $(if $(CI),-count=1)
+# The test cache does not notice a change in an outside program, such as a browser or a server.
+GOTEST := FENCE_TESTS=normal go test -vet=off -count=1
+# The compiler, linker and tests run faster with fewer collections. No target sets a compiler flag, so all share the
+# build cache of go run and go test.
+test lint test-all install-tools long-parallel long-browser long-kernel fuzz: export GOGC := 400
 
 # No target is a file, though some have the name of a folder.
 .PHONY: $(shell sed -nE 's/^([a-z-]+):.*/\1/p' Makefile)
 
 help:
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
-	@echo "docs/contributing/testing.md lists the other targets."
+	@echo "The Makefile describes the other targets."
 
+# The build comes first. Otherwise the tests that call go would compile the same packages at once.
 test: ## run the short tests; needs only Go, git and make
-	$(MAKE) unit
+	go build ./cmd/fence/...
+	@go test $(TEST_FLAGS) -timeout 30m $(call except,$(HEAVY))
 	@echo "make test: passed"
 
-lint: ## check formatting, vet for this and other systems, staticcheck and go.mod
-	$(MAKE) -j1 fmt vet systems staticcheck tidy
+lint: ## check formatting, vet, staticcheck and go.mod
+	$(MAKE) -j1 fmt vet staticcheck tidy
 
 # Two steps run at a time. Steps that download run alongside slow, and the shortest run last. The browsers run alone.
-test-all: needs test ## run what CI runs: all tests, linters, the race detector, browsers, notebooks, servers, packages
+test-all: needs ## run what CI runs: all tests, linters, the race detector, browsers, notebooks, servers
 	@rm -f $(TIMES)
-	go build -o /dev/null ./cmd/fence
 	$(MAKE) timed/lint
-	$(MAKE) -j2 -O $(addprefix timed/,slow interop traces live heavy dist-test race floor site wasm report scripts)
+	$(MAKE) -j2 -O $(addprefix timed/,slow interop traces live heavy race floor report scripts)
 	$(MAKE) -j1 timed/browser timed/notebooks-test SCREENSHOTS=
 	@cat $(TIMES)
 	@echo "make test-all: all steps passed"
 
-# This adds to test-all and does not repeat it. A step that fails does not stop the others. The browser and the fuzzers
-# come first, so that their failures are seen early.
-long: ## run what is too long for CI: full-size tests, all packages under the race detector, fuzzing, comparisons
-	scripts/needs.sh gcc node simpy pandas matplotlib ns3 spin qemu chromium jupyter jupyterlab jupyter-clients
-	@rm -f $(TIMES)
-	@trap 'cat $(TIMES)' EXIT; $(MAKE) -j1 -k $(addprefix timed/,long-browser long-kernel fuzz long-parallel comparisons)
-	@echo "make long: all steps passed"
+# These two add to test-all and do not repeat it. A step that fails does not stop the others.
+all-steps = rm -f $(TIMES); trap 'cat $(TIMES)' EXIT; $(MAKE) -j1 -k $(addprefix timed/,$(1))
+long: ## run what is too long for CI: full-size tests, every notebook control, fuzzing
+	scripts/needs.sh chromium jupyter jupyterlab jupyter-clients
+	@$(call all-steps,long-browser long-kernel fuzz long-parallel)
+
+release-check: ## check packaging, the site, other systems, all packages under the race detector, and speed
+	scripts/needs.sh gcc node simpy pandas matplotlib ns3 spin qemu jupyter dpkg-deb help2man zip
+	@$(call all-steps,dist-test site wasm systems long-systems long-arm long-race comparisons)
 
 fuzz: ## run every fuzz target for FUZZTIME (10s)
 	scripts/fuzz.sh $(FUZZTIME)
 
 cover: ## run all tests and print the coverage of each package
 	@mkdir -p out
-	$(GOTEST) -tags manual ./... -timeout 30m -coverprofile=out/cover.out
+	$(GOTEST) ./... -timeout 30m -coverprofile=out/cover.out
 	scripts/cover.sh out/cover.out $(FLOOR) $(COVERED)
 
 bench: ## run the benchmarks; docs/contributing/benchmarks.md has their limits
-	go test -run=NONE -bench=. -benchmem ./...
+	FENCE_TESTS=normal go test -run=NONE -bench=. -benchmem ./...
 
 golden: ## rewrite the golden files; commit only differences that you can explain
 	scripts/golden.sh
@@ -150,7 +140,7 @@ container-test:
 # then the drills of data/live/README.md.
 live-long:
 	scripts/needs.sh $(LIVE_NEEDS) gcc node npm etcdctl
-	cd live && FENCE_LONG=1 $(GOTEST) -race -timeout 60m ./...
+	cd live && FENCE_TESTS=long go test -count=1 -race -timeout 60m ./...
 	go build -C live -o ../out/fence-live ./cmd/fence-live
 	for pair in etcd+sqlite redis+sqlite postgres+postgres etcd+postgres; do for posture in unprotected fencing; do \
 		out/fence-live --service $${pair%+*} --store $${pair#*+} --posture $$posture --schedules 20; done; done
@@ -185,12 +175,7 @@ latency:
 	$(KERNEL)
 	go test -tags browser -count=1 -v -p 1 -run '^TestLatency' ./scripts/notebooks ./cmd/fence
 
-# Steps of test.
-
-# The build comes first. Otherwise the tests that call go would compile the same packages at once.
-unit:
-	go build -ldflags=-s -o /dev/null ./cmd/fence
-	@go test $(SUITE_FLAGS) -short -timeout 30m $(call except,$(HEAVY))
+unit: test
 
 # Steps of lint.
 
@@ -201,14 +186,8 @@ fmt:
 vet:
 	go vet -tags $(TAGS) ./...
 
-# Vets for the other systems from source, without compiling. `make long` adds the Arrow packages and compiles.
-systems:
-	cd scripts/vet && go build -o ../../out/vet .
-	@for system in $(SYSTEMS); do echo "vet: $$system"; \
-		GOGC=200 GOOS=$${system%/*} GOARCH=$${system#*/} out/vet $(call except,$(ARROW)); done
-
 staticcheck:
-	GOGC=400 go run $(STATICCHECK) -tags $(TAGS) ./...
+	go run $(STATICCHECK) -tags $(TAGS) ./...
 
 tidy:
 	go mod tidy -diff
@@ -218,23 +197,22 @@ tidy:
 needs:
 	scripts/needs.sh $(NEEDS)
 
-# Runs the tests that `make test` skipped or shrank.
 slow:
-	EXCEPT='/($(HEAVY))$$' scripts/run-marked.sh slow $(SUITE_FLAGS) -timeout 30m
+	FENCE_TESTS=normal $(MAKE) test
 
 # Checks the coverage floor, with the slow tests at their short sizes.
 floor:
 	@mkdir -p out
-	FENCE_SLOW=1 go test $(SUITE_FLAGS) -short -coverprofile=out/floor.out $(COVERED:%=./%)
+	FENCE_SLOW=1 go test $(TEST_FLAGS) -short -coverprofile=out/floor.out $(COVERED:%=./%)
 	scripts/cover.sh out/floor.out $(FLOOR) $(COVERED)
 
 # Tests the packages that `make test` left out.
 heavy:
-	go test $(SUITE_FLAGS) -timeout 30m $(call only,$(HEAVY))
+	FENCE_TESTS=normal go test $(TEST_FLAGS) -timeout 30m $(call only,$(HEAVY))
 
 # Runs the concurrent tests under the race detector, slow ones included, at their short sizes.
 race:
-	CGO_ENABLED=1 FENCE_SLOW=1 scripts/run-marked.sh race -vet=off -count=1 -race -short
+	CGO_ENABLED=1 FENCE_SLOW=1 scripts/run-marked.sh race $(TEST_FLAGS) -race -short
 
 # Checks that other programs read our files: npm's apache-arrow, hyparquet and mermaid, pandas, matplotlib and poppler.
 interop:
@@ -265,15 +243,6 @@ live: page
 	NODE_PATH=out/_page/node_modules out/_page/node_modules/.bin/eslint --config player/eslint.config.cjs live/examples/redlock/holder.mjs
 	cd live && $(GOTEST) ./...
 
-# Installs the archive, the package and the module as docs/reference/installing.md says, and runs a notebook from them.
-# Checks that two builds give the same bytes.
-dist-test:
-	scripts/dist-test.sh
-
-# Runs the golden tests in js/wasm under node.
-wasm:
-	scripts/wasm.sh
-
 # Writes the full report and checks that every claim holds.
 report:
 	scripts/report.sh
@@ -300,33 +269,13 @@ notebooks-test:
 
 # Steps of long.
 
-# Fails only if a comparison is broken. Exit code 1 means a missed ratio, which a busy machine can cause.
-comparisons:
-	scripts/race.sh lease pandas sim plots || [[ $$? == 1 ]]
-	scripts/link-cost.sh || [[ $$? == 1 ]]
-
 # These steps do not measure time, and each leaves a core idle for a while, so two run at once.
 long-parallel:
-	$(MAKE) -j2 -k -O $(addprefix timed/,long-tests long-race long-systems long-arm clientgo)
+	$(MAKE) -j2 -k -O $(addprefix timed/,long-tests clientgo)
 
-# Runs the tests that have a full size. Those of fencekit take hours while other steps share two cores with them.
+# Runs the tests that have a full size. The verbose log shows which cases the version has chosen.
 long-tests:
-	FENCE_LONG=1 scripts/run-marked.sh long $(SUITE_FLAGS) -timeout 300m
-
-# Runs the short tests of every package under the race detector.
-long-race:
-	CGO_ENABLED=1 go test $(SUITE_FLAGS) -race -short -timeout 120m ./...
-
-# Compiles every package for the other systems, and vets the packages that the step systems leaves out.
-long-systems:
-	cd scripts/vet && go build -o ../../out/vet .
-	@for system in $(SYSTEMS); do echo "build and vet: $$system"; export GOOS=$${system%/*} GOARCH=$${system#*/}; \
-		go build ./...; GOGC=200 out/vet $(call only,$(ARROW)); done
-
-# Checks that tables and figures have the same bytes on arm64, under qemu, and that a changed rounding is caught.
-long-arm:
-	scripts/needs.sh qemu
-	$(GOTEST) -tags qemu -timeout 60m ./test/arm
+	FENCE_TESTS=long scripts/run-marked.sh long $(TEST_FLAGS) -v -timeout 300m
 
 # Checks the figures on renewed leases against client-go itself, in the module test/interop/clientgo.
 clientgo:
@@ -344,6 +293,43 @@ long-kernel:
 	scripts/needs.sh jupyter jupyter-clients
 	$(KERNEL)
 	$(GOTEST) -tags notebook -timeout 60m -run '^TestLong' ./scripts/notebooks
+
+# Steps of release-check.
+
+# Installs the archive, the package and the module as docs/reference/installing.md says, and runs a notebook from them.
+# Checks that two builds give the same bytes.
+dist-test:
+	scripts/dist-test.sh
+
+# Runs the golden tests in js/wasm under node.
+wasm:
+	scripts/wasm.sh
+
+# Vets for the other systems from source, without compiling.
+systems:
+	cd scripts/vet && go build -o ../../out/vet .
+	@for system in $(SYSTEMS); do echo "vet: $$system"; \
+		GOGC=200 GOOS=$${system%/*} GOARCH=$${system#*/} out/vet $(call except,$(ARROW)); done
+
+# Compiles every package for the other systems, and vets the packages that the step systems leaves out.
+long-systems:
+	cd scripts/vet && go build -o ../../out/vet .
+	@for system in $(SYSTEMS); do echo "build and vet: $$system"; export GOOS=$${system%/*} GOARCH=$${system#*/}; \
+		go build ./...; GOGC=200 out/vet $(call only,$(ARROW)); done
+
+# Checks that tables and figures have the same bytes on arm64, under qemu, and that a changed rounding is caught.
+long-arm:
+	scripts/needs.sh qemu
+	$(GOTEST) -tags qemu -timeout 60m ./test/arm
+
+# Runs the short tests of every package under the race detector.
+long-race:
+	CGO_ENABLED=1 go test $(TEST_FLAGS) -race -short -timeout 120m ./...
+
+# Fails only if a comparison is broken. Exit code 1 means a missed ratio, which a busy machine can cause.
+comparisons:
+	scripts/race.sh lease pandas sim plots || [[ $$? == 1 ]]
+	scripts/link-cost.sh || [[ $$? == 1 ]]
 
 # Steps of install-tools.
 

@@ -12,4 +12,4 @@
 # usage: scripts/figures.sh
 set -euo pipefail
 cd "$(dirname "$0")/.."
-go test -vet=off -count=1 -tags manual ./cmd/fence -run 'OfTheManualAreCurrent$' -update
+go test -vet=off -count=1 ./cmd/fence -run 'OfTheManualAreCurrent$' -update

@@ -3,6 +3,7 @@
 # usage: scripts/fuzz.sh [TIME]      TIME for each target, 10s by default
 #        scripts/fuzz.sh --judge LOG  exit 0 if the output of a failed run shows nothing but the Go bug described below
 set -euo pipefail
+export FENCE_TESTS=normal
 
 # Go 1.26 sometimes reports the end of -fuzztime as a failure (go.dev/issue/75804). The report is then this one line,
 # without the file and line that a test's own error has, and no failing input is written.

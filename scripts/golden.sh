@@ -6,6 +6,6 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 packages=$(grep -rl --include='*_test.go' '/internal/golden"' . | xargs -n 1 dirname | sort -u)
-go test -vet=off -count=1 -tags manual -timeout 30m $packages -skip '^TestReleased' -update
+go test -vet=off -count=1 -timeout 30m $packages -skip '^TestReleased' -update
 echo "golden: commit only differences that you can explain"
 git --no-pager diff --stat

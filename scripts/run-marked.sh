@@ -2,17 +2,14 @@
 # Runs "go test" on the tests of the current module that belong to one kind of run. The tests' source says which do;
 # see package internal/testenv.
 # usage: scripts/run-marked.sh KIND [FLAG...]      the flags are for go test
-#   slow   the tests that -short skips or shrinks
-#   long   the tests that FENCE_LONG enables or enlarges
+#   long   the tests that FENCE_TESTS=long enables or enlarges
 #   race   the tests for the race detector
-# EXCEPT is a regular expression for folders to leave out.
 set -euo pipefail
 kind=${1:-}
 case $kind in
-  slow) mark='testenv[.]Slow[(]|testing[.]Short[(]' ;;
   long) mark='testenv[.]Long[(]' ;;
   race) mark='^//testenv:race$' ;;
-  *) echo "run-marked: want slow, long or race, got \"$kind\"" >&2; exit 2 ;;
+  *) echo "run-marked: want long or race, got \"$kind\"" >&2; exit 2 ;;
 esac
 shift
 
@@ -48,7 +45,7 @@ shopt -s nullglob
 for package in $packages; do
   folder=.${package#"$module"}
   files=("$folder"/*_test.go)
-  if ((${#files[@]} == 0)) || [[ -n ${EXCEPT:-} && $folder =~ $EXCEPT ]]; then
+  if ((${#files[@]} == 0)); then
     continue
   fi
   found=$(marked "${files[@]}" | sort -u)

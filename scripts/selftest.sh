@@ -81,10 +81,10 @@ mkdir -p "$work"/marks/{bin,plain,own,helper,spawns,narrowed,joins}
   printf 'module marks\n' >go.mod
   for name in plain own helper joins; do printf 'package p\n' >"$name/p.go"; done
   for name in spawns narrowed; do printf 'package p\nfunc f() {\n\tgo f()\n}\n' >"$name/p.go"; done
-  for name in plain spawns; do printf 'package p\n// No testenv.Slow(t) here.\nfunc TestA() {}\n' >"$name/p_test.go"; done
-  printf '%s\n' 'package p' 'func TestA() {' 'testenv.Slow(t)' '}' 'func TestB() {' 'testenv.Long()' '}' \
-    'func TestC() {' 'testing.Short()' '}' >own/p_test.go
-  printf '%s\n' 'package p' 'func TestA() {}' 'func size() {' 'testing.Short()' '}' >helper/p_test.go
+  for name in plain spawns; do printf 'package p\n// No testenv.Long() here.\nfunc TestA() {}\n' >"$name/p_test.go"; done
+  printf '%s\n' 'package p' 'func TestA() {' 'testenv.Long()' '}' 'func TestB() {' 'testenv.Slow(t)' '}' \
+    'func TestC() {' 'testenv.Long()' '}' >own/p_test.go
+  printf '%s\n' 'package p' 'func TestA() {}' 'func size() {' 'testenv.Long()' '}' >helper/p_test.go
   printf '%s\n' 'package p' 'func TestA() {}' '//testenv:race' 'func TestB() {}' >narrowed/p_test.go
   printf '%s\n' '//testenv:race' 'package p' 'func TestA() {}' >joins/p_test.go
   printf '#!/bin/sh\n[ "$1" = test ] || exec "%s" "$@"\nprintf "[%%s]" "$*"\nexit "${STATUS:-0}"\n' \
@@ -96,11 +96,11 @@ marked() (
   cd "$work/marks"
   PATH=$PWD/bin:$PATH "$script" "$@"
 )
-expect 0 '[test -v ./helper][test -v -run ^(TestA|TestC)$ ./own]' "slow tests" marked slow -v
-expect 0 '[test -run ^(TestB)$ ./own]' "long tests" marked long
+expect 0 '[test -v ./helper][test -v -run ^(TestA|TestC)$ ./own]' "long tests" marked long -v
 expect 0 '[test ./joins ./spawns][test -run ^(TestB)$ ./narrowed]' "tests for the race detector" marked race
-STATUS=1 expect 1 './own]' "a marked test that fails" marked slow
-EXCEPT=own expect 1 "found no long tests" "no marked test" marked long
+STATUS=1 expect 1 './own]' "a marked test that fails" marked long
+rm -r "$work"/marks/{own,helper}
+expect 1 "found no long tests" "no marked test" marked long
 
 expect 2 "MODULE is empty" "rename to nothing" scripts/rename.sh ""
 expect 2 "is no module path" "rename to nonsense" scripts/rename.sh "a b"

@@ -3,6 +3,7 @@
 # give the same bits there.
 # usage: scripts/wasm.sh
 set -euo pipefail
+export FENCE_TESTS=normal
 cd "$(dirname "$0")/.."
 export WASM_EXEC
 WASM_EXEC="$(go env GOROOT)/lib/wasm/go_js_wasm_exec"
