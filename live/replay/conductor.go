@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -23,6 +24,7 @@ type conductor struct {
 	*Result
 	store   backend.Store
 	began   time.Time
+	horizon time.Duration // when the steps reached the horizon of the schedule; 0 before that
 	clients map[string]*client
 	expires map[string]bool            // by hold: whether its lease expires in the schedule
 	writes  map[string]backend.Arrival // by id: those that were not aborted; nil until sent
@@ -62,8 +64,7 @@ func (c *conductor) play(ctx context.Context, steps []trace.Event) (err error) {
 	c.began = time.Now()
 	defer func() {
 		err = errors.Join(err, c.resume(math.MaxInt64))
-		// By the horizon the audit leaves out unfinished holds, as it does in the simulation.
-		c.Log.Header.Params = fmt.Appendf(nil, `{"horizon":"%v"}`, c.now().Truncate(time.Millisecond)+time.Millisecond)
+		c.Log.Header.Params = c.auditParams()
 	}()
 	var last time.Duration
 	for _, e := range steps {
@@ -74,6 +75,9 @@ func (c *conductor) play(ctx context.Context, steps []trace.Event) (err error) {
 		if err := errors.Join(c.resume(e.At), sleep(ctx, wait)); err != nil {
 			return err
 		}
+		if c.horizon == 0 && e.At >= c.schedule.Params.Horizon {
+			c.horizon = c.now()
+		}
 		if err := c.step(ctx, e); err != nil {
 			return err
 		}
@@ -82,6 +86,15 @@ func (c *conductor) play(ctx context.Context, steps []trace.Event) (err error) {
 		}
 	}
 	return nil
+}
+
+// auditParams returns the parameters with which an audit counts the same holds as in the simulation.
+func (c *conductor) auditParams() []byte {
+	horizon := cmp.Or(c.horizon, c.now().Truncate(time.Millisecond)+time.Millisecond)
+	if c.schedule.Params.End == lease.EndFinish {
+		return fmt.Appendf(nil, `{"horizon":"%v","end":"finish"}`, horizon)
+	}
+	return fmt.Appendf(nil, `{"horizon":"%v"}`, horizon)
 }
 
 func (c *conductor) step(ctx context.Context, e trace.Event) error {

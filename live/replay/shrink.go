@@ -27,7 +27,7 @@ func Shrink(s *lease.Schedule, fails func(*lease.Schedule) (bool, error)) (*leas
 	return s, nil
 }
 
-// A turn is an attempt that begins before the horizon, with the times at which it asks for the lock, gets it and lets go.
+// A turn is an attempt of the run, with the times at which it asks for the lock, gets it and lets go.
 type turn struct {
 	lease.Attempt
 	client                  int32
@@ -50,7 +50,7 @@ func turns(s *lease.Schedule) []turn {
 	return all
 }
 
-// Attempts is the number of a schedule's attempts that begin before its horizon.
+// Attempts is the number of a schedule's attempts that begin before its run ends.
 func Attempts(s *lease.Schedule) int { return len(turns(s)) }
 
 // smaller yields the schedule without half of its turns, then without a quarter, and so on, and then without each pause.

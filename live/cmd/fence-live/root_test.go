@@ -143,7 +143,7 @@ func (u usersServers) seeds(t *testing.T) {
 		}
 	}
 	for _, line := range lines {
-		out, _ := exits(t, exitFine, line+" --seed 3 --schedules 2 -f json")
+		out, _ := exits(t, exitFine, line+" --seed 2 --schedules 2 -f json") // 2 has a grant after the horizon
 		var rows []struct {
 			Counter         string
 			Real, Simulated int
@@ -175,12 +175,12 @@ func TestBrokenClientIsCaughtAndShrunk(t *testing.T) {
 	t.Parallel()
 	folder := t.TempDir()
 	goClient := filepath.Join(folder, "client")
-	if out, err := exec.Command("go", "build", "-buildvcs=false", "-o", goClient, "../../examples/goclient").CombinedOutput(); err != nil {
+	if out, err := testenv.Go("build", "-buildvcs=false", "-o", goClient, "../../examples/goclient").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	const line = "trial --service redis --store redis --lease 10ms --patience 2m "
 	out, _ := exits(t, exitFinding, line+"--seed 2 --logs "+folder+" -- "+goClient+" --broken")
-	shows(t, out, `"one holder at a time" in seed-2, which has 28 attempts`, "Shrunk to 2 attempts: after releasing its expired lease")
+	shows(t, out, `"one holder at a time" in seed-2, which has 29 attempts`, "Shrunk to 2 attempts: after releasing its expired lease")
 	for _, client := range []string{goClient, "python3 -S ../../examples/python/client.py"} {
 		again := line + "--schedule " + folder + "/shrunk.json -- " + client
 		exits(t, exitFinding, again+" --broken")
