@@ -80,14 +80,6 @@ func formsOf(cmd *cobra.Command) (forms []string) {
 	return forms
 }
 
-// withOnePicture keeps the nth of the picture formats in short mode, since they share their writer.
-func withOnePicture(forms []string, n int) []string {
-	kept := plots.Formats()[n%len(plots.Formats())]
-	return slices.DeleteFunc(forms, func(form string) bool {
-		return testenv.Short() && cli.IsPicture(form) && form != kept
-	})
-}
-
 var (
 	latexComment = regexp.MustCompile(`(?m)^%.*$`)
 	htmlImage    = regexp.MustCompile(`(?s)<svg.*?</svg>|<img [^>]*>`)
@@ -145,7 +137,7 @@ func TestEveryCommandSavesACaveatInEveryFormat(t *testing.T) {
 		}
 		run := caveatRuns[name]
 		commands++
-		forms := withOnePicture(formsOf(cmd), commands)
+		forms := sampleOfForms(formsOf(cmd), commands)
 		if run.isSlow && testenv.Short() {
 			forms = forms[commands%len(forms):][:1]
 		}
@@ -203,6 +195,18 @@ var knownCaveats = []struct{ line, phrase string }{
 	{"audit data/elections/k8s-sigstop/cp-a.log data/elections/patroni-clean", "only cp-a mentions"},
 }
 
+// sampleOfForms returns every third form at the short size, and all otherwise. Successive n take turns.
+func sampleOfForms(forms []string, n int) (sample []string) {
+	const step = 3
+	if !testenv.Short() || len(forms) < step {
+		return forms
+	}
+	for i := n % step; i < len(forms); i += step {
+		sample = append(sample, forms[i])
+	}
+	return sample
+}
+
 func TestKnownCaveatsAppearOnceInEveryFormat(t *testing.T) {
 	t.Chdir(Checkout)
 	for i, c := range knownCaveats {
@@ -210,7 +214,7 @@ func TestKnownCaveatsAppearOnceInEveryFormat(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, form := range withOnePicture(formsOf(cmd), i) {
+		for _, form := range sampleOfForms(formsOf(cmd), i) {
 			if slices.Contains(inputFormats, form) {
 				continue
 			}
