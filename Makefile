@@ -175,6 +175,7 @@ latency:
 	$(KERNEL)
 	go test -tags browser -count=1 -v -p 1 -run '^TestLatency' ./scripts/notebooks ./cmd/fence
 
+# Another name for test.
 unit: test
 
 # Steps of lint.
@@ -197,6 +198,7 @@ tidy:
 needs:
 	scripts/needs.sh $(NEEDS)
 
+# Runs the tests of `make test` at their normal size.
 slow:
 	FENCE_TESTS=normal $(MAKE) test
 

@@ -201,8 +201,8 @@ func builtInRates(baseline string) []*rate {
 			of: func(r *row) interval.Interval { return r.perHour(k) }})
 		list = append(list, &rate{name: k.String() + "_per_million", kind: frame.RoleRate,
 			meta: frame.Meta{Unit: "writes per million", Meaning: k.String() + " of a million writes sent",
-				Method: "the rate per trial divided by the mean number of writes sent in one; with end finish, " +
-					"a ratio of sums with the delta method"},
+				Method: "a ratio of sums with the delta method; with end cut, " +
+					"the rate per trial divided by the mean number of writes sent in one"},
 			of: func(r *row) interval.Interval { return r.perMillion(k) }})
 	}
 	for i, q := range list {

@@ -11,7 +11,7 @@ import (
 // parameters have the rule of [Experiment.ChooseEnd], and e.Seed and e.Trials are otherwise ignored.
 // It returns an error if the parameters are invalid.
 //
-// Parts are called only for this seed, so they do not affect that rule; call ChooseEnd first if they should.
+// A replaced Draw is called only for this seed, so it does not affect that rule; call ChooseEnd first if it should.
 //
 // If e has Parts, the schedule remembers them for [Explain] and [MostDamaging]. Replay and the functions of package
 // lease take only the random choices.

@@ -41,7 +41,7 @@ func ownStore(t *lease.Timeline, p lease.Posture, _ lease.Observer) (c lease.Cou
 func amended(t *lease.Timeline, p lease.Posture, each lease.Observer) lease.Counts {
 	c := lease.Fates(t, p, t.Schedule.Params.Margin, each)
 	if !p.Check {
-		c[lease.Sent] = int64(len(t.Writes))
+		c[lease.Sent] = int64(len(t.Writes)) * t.Attempts / t.Attempts // a real timeline has attempts
 	}
 	return c
 }

@@ -201,18 +201,20 @@ func TestRareCoverage(t *testing.T) {
 func checkAutomaticCoverage(t *testing.T) {
 	const automatic, few = 0, 20
 	covered, intervals := 0, 0
-	for _, c := range rareCases {
-		switch c.name {
-		case "curve", "few-exp-at-rate":
-			t.Run(c.name, func(t *testing.T) { c.checkCoverage(t, automatic, 200, 180, 0.05) })
-		case "file", "file-at-rate", "many-small-pauses", "narrow-window", "step-and-pause", "short-rival":
-			t.Run(c.name, func(t *testing.T) {
-				for _, s := range c.checkCoverage(t, automatic, few, 0, 0.05) {
-					covered += s.covered
-					intervals += few
-				}
-			})
-		}
+	named := func(name string) *rareCase {
+		return &rareCases[slices.IndexFunc(rareCases, func(c rareCase) bool { return c.name == name })]
+	}
+	for _, name := range []string{"curve", "few-exp-at-rate"} {
+		t.Run(name, func(t *testing.T) { named(name).checkCoverage(t, automatic, 200, 180, 0.05) })
+	}
+	costly := []string{"file", "file-at-rate", "many-small-pauses", "narrow-window", "step-and-pause", "short-rival"}
+	for _, name := range costly {
+		t.Run(name, func(t *testing.T) {
+			for _, s := range named(name).checkCoverage(t, automatic, few, 0, 0.05) {
+				covered += s.covered
+				intervals += few
+			}
+		})
 	}
 	if 200*covered < 180*intervals {
 		t.Errorf("%d of %d pooled intervals cover their rate, want at least 90 %%", covered, intervals)

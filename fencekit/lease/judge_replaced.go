@@ -24,6 +24,7 @@ func (r *Runner) isBuiltInResult(c Counts, t *Timeline, posture Posture) bool {
 
 // skipsUncounted reports whether the replaced Judge counts nothing if no hold of the timeline is Counted.
 func (r *Runner) skipsUncounted(t *Timeline, posture Posture) bool {
+	defer func() { _ = recover() }() // it may divide by a count, which is 0 here
 	probe := Timeline{Schedule: t.Schedule, Grants: slices.Clone(t.Grants), Writes: slices.Clone(t.Writes)}
 	for i := range probe.Grants {
 		probe.Grants[i].Counted = false

@@ -57,7 +57,7 @@ func TestCutAndFinishedTrialsAreNotPooledSilently(t *testing.T) {
 	}
 	pooled := Concat("", oldCut, cut).GroupBy("margin", "posture").Mean("aborted")
 	whole := Sweep("margin=0s,1s", "postures=check", "trials=400", "end=cut")
-	if got, want := textsOf(pooled, "aborted"), textsOf(whole, "aborted"); !slices.Equal(got, want) {
+	if got, want := csvOf(pooled, "aborted"), csvOf(whole, "aborted"); got != want {
 		t.Errorf("an old and a new cut batch give %v, want %v", got, want)
 	}
 }
@@ -71,8 +71,9 @@ func TestReleasedTablesDrawTheLanesOfTheirOwnRule(t *testing.T) {
 
 func TestARatioDoesNotInheritTheBiasOfAReleasedTable(t *testing.T) {
 	const ratio = "work_destroyed_ratio"
-	old := releasedGob(t, "0.7.0/ratio")
-	old.f = frame.Must(old.f.Drop(ratio, ratio+"_low", ratio+"_high"))
+	old := Sweep("postures=unprotected,check", "trials=200")
+	bias := releasedGob(t, "0.7.0/cut").notes(evidence.Horizon)
+	old.f = old.f.WithNotes(func(int) []frame.Note { return bias }, "work_destroyed_per_trial")
 	if !hasCaveat(old, evidence.Horizon, "work_destroyed_per_trial") {
 		t.Fatal("the sample has no caveat")
 	}

@@ -45,7 +45,7 @@ import (
 // client continues with the further attempts of that one. To stop a client, give it a think time as long as the
 // horizon; do not remove its attempts.
 //
-// If the sweep finishes its holds, the schedule also has clock steps and failovers after the horizon, and edit may be
+// Unless the sweep has end=cut, the schedule also has clock steps and failovers after the horizon, and edit may be
 // called on a longer schedule to continue it. For the rates per hour, every sweep also calls edit on a schedule with a
 // much longer horizon.
 //

@@ -33,7 +33,7 @@ var habits = []cellCase{
 	{code: "n", shows: "3"},
 	{code: "c := t"},
 	{code: `c := c.Where("posture","check")`},
-	{code: `c.Select("aborted")`, shows: "962"},
+	{code: `c.Select("aborted")`, shows: "1,066"},
 	{code: "a := 2"},
 	{code: "b := a*10"},
 	{code: `a := "x"`},

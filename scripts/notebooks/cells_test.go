@@ -110,7 +110,7 @@ func TestBareCellsShowValues(t *testing.T) {
 		{code: "fig := t.Plot(\"margin\", \"abort_pct\")\nc := t\npl := plot.New()\npl.Title.Text = \"x\"\npl",
 			shows: "[png]"},
 		{code: "c = c.Where(\"posture\", \"check\")\nnb.Show(pl)\nfig.Title(\"A\").Save(\"f.png\")", shows: "[png]"},
-		{code: "!echo shell\n// a comment\n_ = pl\nc.Select(\"aborted\") // another", shows: "962", not: "fencing"},
+		{code: "!echo shell\n// a comment\n_ = pl\nc.Select(\"aborted\") // another", shows: "1,066", not: "fencing"},
 		{code: "nb.Tweak(func(in nb.Values) []any { return []any{t.Where(\"margin\", in.Duration(\"m\"))} },\n" +
 			"\tnb.DurationSlider(\"m\", 0, time.Second, 250*time.Millisecond, 0))"},
 		{code: "func sq(x int) int { return x * x }\nstrconv.Atoi(fmt.Sprint(sq(4)))", shows: "16", not: "nil"},

@@ -74,7 +74,7 @@ func Overwrites(late, newer *lease.Write) bool {
 func costOf(writes []lease.Write, length, largest time.Duration) (cost float64) {
 	share := func(d time.Duration) float64 { return float64(d) / float64(length) }
 	late := slices.IndexFunc(writes, func(w lease.Write) bool { return !w.Live })
-	if late < 1 || !Overwrites(&writes[late], &writes[late-1]) {
+	if late < 1 || !writes[late].Counted || !Overwrites(&writes[late], &writes[late-1]) {
 		return noDamage
 	}
 	bad, victim := writes[late], writes[late-1]

@@ -19,8 +19,8 @@ var mainClaims = []struct{ id, label, unit string }{
 }
 
 // ClaimsEndRule explains why the figures of the claims differ from those of other tables.
-const ClaimsEndRule = "The claims use end=cut, as the fit of the defaults did; other tables are a little higher " +
-	"because their trials also count the holds in progress at the horizon."
+const ClaimsEndRule = "The claims use end=cut, as the fit of the defaults did; tables without it are a little " +
+	"higher, because their trials also count the holds in progress at the horizon."
 
 // MainFigures returns a sentence for each of the essay's main figures that is among the results.
 func MainFigures(results []claims.Result) (lines []string) {

@@ -58,7 +58,7 @@ func TestAWrittenScheduleReplaysItsFinishedRun(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "s.json")
 	withLongPauses(t, "schedule", "--seed", "7", "-o", path)
 	want := withLongPauses(t, "compare", "--seed", "7", "--trials", "1", "-f", "csv").Out
-	got := Fence("compare", "--schedule", path, "-f", "csv")
+	got := Fence("compare", "--schedule", path, "--end", "auto", "-f", "csv")
 	counters := func(csv string) []string { return strings.Split(strings.Split(csv, "\n")[1], ",")[:20] }
 	if a, b := counters(got.Out), counters(want); strings.Join(a, ",") != strings.Join(b, ",") || got.Errors != "" {
 		t.Errorf("got %v and %q, want %v", a, got.Errors, b)
@@ -102,4 +102,14 @@ func TestGridShowsTheDamageOfALossyFailover(t *testing.T) {
 	if !strings.Contains(out, "In a same-token overwrite,") || !strings.Contains(out, `"Newer work overwritten"`) {
 		t.Errorf("got\n%s", r.Out)
 	}
+}
+
+// Seed 86 has holds that begin after the horizon, and one of them destroys work.
+func TestSingleRunsSayWhichHoldsAreNotCounted(t *testing.T) {
+	Mentions(t, MustRun(t, Words("explain --seed 1 --attempt C3.12 --brief")...), "not counted")
+	CheckPictures(t, map[string][]string{
+		"lanes --seed 86":           {"begin after 120 s"},
+		"lanes --seed 86 --to 100s": {"!begin after"},
+		"lanes --seed 86 --end cut": {"!begin after"},
+	})
 }

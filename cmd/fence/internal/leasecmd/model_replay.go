@@ -40,9 +40,12 @@ func (m *model) replayed() (fencekit.Experiment, error) {
 	e = fencekit.Replay(s)
 	e.Workers = workers
 	s.Params = &e.Params
-	ownHorizon := e.Params.Horizon
+	ownHorizon, ownEnd := e.Params.Horizon, e.Params.End
 	if err := errors.Join(m.turned(&e.Params), m.end(&e), s.Validate()); err != nil {
 		return e, err
+	}
+	if e.Params.End == lease.EndAuto {
+		e.Params.End = ownEnd
 	}
 	// A schedule without a seed is written by hand: its clients are meant to stop after the attempts that it lists.
 	asWritten := s.Seed == 0 && s.Params.Horizon <= ownHorizon
