@@ -94,6 +94,7 @@ func TestAlgorithmCommands(t *testing.T) {
 }
 
 func TestAlgorithmCommandsBadInput(t *testing.T) {
+	t.Chdir(t.TempDir()) // a temporary file in the checkout would invalidate cached results
 	for args, want := range map[string]string{
 		"run mutex":                                         "is a family of algorithms; name one of them",
 		"run mutex/token-rings":                             `did you mean "token-ring"?`,
