@@ -46,8 +46,8 @@ notebook() (
   export XDG_CACHE_HOME=$work/cache JUPYTER_DATA_DIR=$work/jupyter
   mkdir -p "$work/study of $1"
   cd "$work/study of $1"
-  "$work/$1" lab --setup-only --no-completion
-  "$work/$1" lab --install-kernel --no-completion
+  "$work/$1" lab --setup-only
+  "$work/$1" lab --install-kernel
   jupyter nbconvert --log-level=ERROR --to notebook --execute --output ran examples/05-your-lease.ipynb
   grep -q '"image/png"' examples/ran.ipynb
   if grep -A5 '"stderr"' examples/ran.ipynb; then return 1; fi

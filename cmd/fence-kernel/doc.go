@@ -5,9 +5,9 @@
 // has outdated them. It reports a program that fails as an error of its cell, and aborts the cells queued behind it.
 // It answers the requests for completion and help, and those that GoNB ignores, which consoles need.
 //
-// When it is invoked under the name go, goimports or gopls, it acts as a proxy between GoNB and that tool. As go, it
-// rewrites the program of a cell, so that its variables are stored for later cells, and builds it by a
-// shortcut if that is safe.
+// When it is invoked under the name go or goimports, it acts as a proxy between GoNB and that tool. As go, it rewrites
+// the program of a cell, so that its variables are stored for later cells, and builds it by a shortcut if that is safe.
+// Under the name gopls it exits at once.
 //
 // GoNB reports no failure itself. So the kernel passes it one cell at a time, and fails the cell if GoNB prints an exit
 // status although main has not returned. [fence/internal/notebook/cellserver] says how a program outlives its cell.

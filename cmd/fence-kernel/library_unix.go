@@ -41,7 +41,8 @@ func (l *library) Paths() []string {
 	if l.paths != nil {
 		return l.paths
 	}
-	output, err := l.command("list", "-e", "-deps", "-f", "{{.ImportPath}}", "std", module+"/fencekit/study").Output()
+	output, err := l.command("list", "-e", "-deps", "-f", "{{.ImportPath}}", "std", module+"/fencekit/study",
+		"gonum.org/v1/gonum/stat/...", "gonum.org/v1/gonum/optimize").Output()
 	if err != nil {
 		return nil // it may have been interrupted, so the next request tries again
 	}

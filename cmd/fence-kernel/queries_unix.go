@@ -74,25 +74,9 @@ func cursorOf(request message) (code string, offset int) {
 	return content.Code, len(string(runes))
 }
 
-// goplsDelay is how long GoNB waits before it connects to gopls. A request that it gets earlier holds up all cells.
-const goplsDelay = 15 * time.Second
-
-// needsGopls reports whether code ends in a dot after an unknown name, which may be a package that is not imported yet.
-// gopls can find that, if GoNB can parse the cell. It gets nothing else, since it may take seconds.
-func (q *queue) needsGopls(code string) bool {
-	if !strings.HasSuffix(code, ".") || !bodyStart.MatchString(code) || time.Since(q.started) < goplsDelay {
-		return false
-	}
-	members, _ := q.history.Complete(code, len(code), q.library)
-	return len(members) == 0
-}
-
 func (q *queue) complete(request message) map[string]any {
 	code, offset := cursorOf(request)
 	matches, from := q.history.Complete(code, offset, q.library)
-	if len(matches) == 0 && q.needsGopls(code[:from]) {
-		return nil
-	}
 	return map[string]any{"matches": append([]string{}, matches...), "metadata": map[string]any{},
 		"cursor_start": utf8.RuneCountInString(code[:from]), "cursor_end": utf8.RuneCountInString(code[:offset])}
 }

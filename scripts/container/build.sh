@@ -6,7 +6,7 @@ cd "$(dirname "$0")/../.."
 
 go build -o /go/bin/fence ./cmd/fence
 
-# goimports and gopls leave neither their modules nor their build behind: no cell needs them, and they are a third of a gigabyte.
+# goimports leaves neither its modules nor its build behind, since no cell needs them.
 aside=$(mktemp -d)
 GOCACHE=$aside/cache GOMODCACHE=$aside/modules fence lab --setup-only
 chmod -R u+w "$aside"

@@ -91,7 +91,7 @@ func workplace(root, name string) (string, error) {
 }
 
 // endWithin ends what is left of the programs that worked within a folder. A runner that is stopped, or gives up, leaves its
-// kernel behind, in a session of its own, with the program of the cell and a language server; all of them have the folder
+// kernel behind, in a session of its own, with the program of the cell; both have the folder
 // in their arguments. Where the system has no /proc nothing is found.
 func endWithin(dir string) {
 	lines, _ := filepath.Glob("/proc/[0-9]*/cmdline") // no pattern of ours is bad

@@ -15,7 +15,7 @@ import (
 )
 
 // TestBrowserLab starts both Jupyters by fence lab, in a new folder, and ends them as Ctrl-C does. Since it is started here, the
-// kernel is the checkout's, whose gopls is usually still being built at the end; scripts/dist-test.sh tries that of an installed program.
+// kernel is the checkout's; scripts/dist-test.sh tries that of an installed program.
 func TestBrowserLab(t *testing.T) {
 	fence := filepath.Join(t.TempDir(), "fence")
 	if said, err := exec.Command("go", "build", "-o", fence, checkout+"/cmd/fence").CombinedOutput(); err != nil {

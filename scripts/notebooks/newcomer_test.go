@@ -38,7 +38,7 @@ func startInstalled(t *testing.T, path string, flags ...string) *server {
 	port := freePort(t)
 	s := &server{front: lab, dir: t.TempDir(), url: "http://127.0.0.1:" + port + "/",
 		shots: os.Getenv("FENCE_SCREENSHOTS")}
-	cmd := exec.Command(fence, append([]string{"lab", "--port", port, "--no-completion"}, flags...)...)
+	cmd := exec.Command(fence, append([]string{"lab", "--port", port}, flags...)...)
 	cmd.Env = append(os.Environ(), "PATH="+path, "JUPYTER_TOKEN="+token,
 		"XDG_CACHE_HOME="+filepath.Join(home, "cache"), "GOCACHE="+strings.TrimSpace(string(goCache)),
 		"FENCE_CACHE=", "DISPLAY=", "WAYLAND_DISPLAY=", "BROWSER=")

@@ -39,11 +39,12 @@ func (s *session) explains(cell, want string) {
 	}
 }
 
-// CI builds no gopls, so this also shows that Tab does not depend on it.
 func TestTabAndShiftTab(t *testing.T) {
 	t.Parallel()
 	s := startSession(t)
 	s.completes("study.|", "study.Sweep")
+	s.completes("distuv.|", "distuv.Normal")
+	s.completes("%%\noptimize.|", "optimize.Minimize")
 	s.completes("_ = \"😀\" + strings.ToU|", "strings.ToUpper")
 	s.completes(`study.Sweep("mar|")`, `("margin=`)
 	s.completes(`study.SweepFamily(&election.Family, "lo|`, ` "loss=`)

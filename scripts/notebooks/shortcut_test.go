@@ -128,7 +128,7 @@ func startWithToolchain(t *testing.T, toolchain string) *session {
 	t.Setenv("GOTOOLCHAIN", toolchain)
 	t.Setenv("GOCACHE", strings.TrimSpace(string(goCache)))
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
-	setup := exec.Command(fence, "lab", "--setup-only", "--no-completion")
+	setup := exec.Command(fence, "lab", "--setup-only")
 	setup.Dir = dir
 	said, err := setup.CombinedOutput()
 	_, home, found := strings.Cut(strings.TrimSpace(string(said)), "JUPYTER_PATH=")

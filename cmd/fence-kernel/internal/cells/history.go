@@ -47,7 +47,7 @@ type Translation struct {
 	Output string // the answer to commands that concern the history
 	Syntax string // the syntax error, if there is one; GoNB then refuses Code
 	// Forget is a command to run quietly before Code, or "". It removes declarations from the list that GoNB keeps for
-	// %ls, %wasm and gopls.
+	// %ls and %wasm.
 	Forget string
 	Plan   Plan
 	Index  store.Index // for the cell's program
@@ -112,7 +112,7 @@ func (h *History) Translate(code string, cell int) *Translation {
 	return t
 }
 
-// layout returns the body of main for GoNB and gopls. It indents every line, so that GoNB takes none for a command.
+// layout returns the body of main for GoNB. It indents every line, so that GoNB takes none for a command.
 func layout(earlier []string, own []Step) string {
 	lines := append(slices.Clone(earlier), "{")
 	for _, s := range own {

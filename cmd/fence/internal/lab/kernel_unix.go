@@ -19,16 +19,10 @@ import (
 	"fence/fencekit/outfile"
 )
 
-// tool is a program that GoNB calls.
-type tool struct{ name, pkg, version string }
-
-var (
-	goimports = tool{"goimports", "golang.org/x/tools/cmd/goimports", "v0.42.0"}
-	gopls     = tool{"gopls", "golang.org/x/tools/gopls", "v0.21.0"} // the newest for this Go
-)
+const goimportsVersion = "v0.42.0"
 
 // setUp builds the kernel. Where nothing has changed, that costs one call of go, which finds nothing to do.
-func (l *lab) setUp(inCheckout, withCompletion bool) error {
+func (l *lab) setUp(inCheckout bool) error {
 	lock, err := l.lock(l.home)
 	if err != nil {
 		return err
@@ -46,24 +40,12 @@ func (l *lab) setUp(inCheckout, withCompletion bool) error {
 	if err := l.buildKernel(); err != nil {
 		return err
 	}
-	if !l.has(goimports) {
-		if err := l.run("building goimports", l.install(goimports)); err != nil {
-			return err
-		}
-	}
-	// Notebooks that were made with make lab name the kernel gonb.
-	err = cmp.Or(l.writeSpec(l.home, "fence", "Go (Fence)"), l.writeSpec(l.home, "gonb", "Go (Fence), older name"))
-	if err != nil {
+	if err := l.buildGoimports(); err != nil {
 		return err
 	}
-	if withCompletion && !l.has(gopls) {
-		if err := l.run("building gopls, for completion", l.install(gopls)); l.ctx.Err() != nil {
-			return err
-		} else if err != nil {
-			l.say("gopls is unavailable (cells and Tab completion still work): %v", err)
-		}
-	}
-	return nil
+	os.Remove(filepath.Join(l.home, "tools", "gopls")) // earlier releases built it
+	// Notebooks that were made with make lab name the kernel gonb.
+	return cmp.Or(l.writeSpec(l.home, "fence", "Go (Fence)"), l.writeSpec(l.home, "gonb", "Go (Fence), older name"))
 }
 
 // buildKernel builds GoNB, the kernel before it, and what cells import, so that the first cell links and does not compile. It does
@@ -84,12 +66,13 @@ func (l *lab) buildKernel() error {
 	}
 	bin := filepath.Join(l.home, "bin")
 	args := []string{"install", "-v", "github.com/janpfeifer/gonb", ours("module") + "/cmd/fence-kernel/..."}
+	args = append(args, "gonum.org/v1/gonum/optimize") // Tab lists it, and must not have to download what it imports
 	cmd := l.goCommand(bin, append(args, slices.DeleteFunc(packages, isHeavy)...)...)
 	if err := l.run("building the kernel and the packages that notebooks import", cmd); err != nil {
 		return err
 	}
-	for _, t := range []tool{goimports, gopls} { // the kernel stands before them too
-		link := filepath.Join(bin, t.name)
+	for _, name := range []string{"goimports", "gopls"} { // GoNB must find the kernel, and not the user's own tools
+		link := filepath.Join(bin, name)
 		if to, _ := os.Readlink(link); to != "fence-kernel" {
 			os.Remove(link)
 			if err := os.Symlink("fence-kernel", link); err != nil {
@@ -112,14 +95,15 @@ func (l *lab) goCommand(bin string, args ...string) *exec.Cmd {
 	return cmd
 }
 
-func (l *lab) install(t tool) *exec.Cmd {
-	return l.goCommand(filepath.Join(l.home, "tools"), "install", "-v", t.pkg+"@"+t.version)
-}
-
-// has reports whether a tool is installed in its version.
-func (l *lab) has(t tool) bool {
-	built, err := buildinfo.ReadFile(filepath.Join(l.home, "tools", t.name))
-	return err == nil && built.Main.Version == t.version
+// buildGoimports installs goimports, unless the right version is there.
+func (l *lab) buildGoimports() error {
+	tools := filepath.Join(l.home, "tools")
+	built, err := buildinfo.ReadFile(filepath.Join(tools, "goimports"))
+	if err == nil && built.Main.Version == goimportsVersion {
+		return nil
+	}
+	cmd := l.goCommand(tools, "install", "-v", "golang.org/x/tools/cmd/goimports@"+goimportsVersion)
+	return l.run("building goimports", cmd)
 }
 
 // cellFlags are the user's GOFLAGS, as far as a workspace allows them. Without symbols a cell links a fifth faster,

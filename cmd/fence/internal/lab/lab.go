@@ -44,8 +44,7 @@ Inside a checkout of Fence, cells use the checkout's code, and lab opens the che
 	flags.IntVar(&o.Port, "port", 0, "Jupyter's `port` (default: 8888, or the next free port)")
 	flags.StringVar(&o.Jupyter, "jupyter", "",
 		"the `kind` of Jupyter to start: lab or notebook (default: JupyterLab if it is installed)")
-	flags.BoolVar(&o.NoCompletion, "no-completion", false,
-		"do not build gopls, the Go language server; Tab then does not complete packages that a cell has not imported")
+	flags.Bool("no-completion", false, "has no effect; it is accepted for older scripts")
 	cmd.RunE = func(_ *cobra.Command, args []string) error {
 		switch {
 		case flags.Changed("port") && (o.Port < 1 || o.Port > 65535):

@@ -20,7 +20,6 @@ type Options struct {
 	SetupOnly      bool
 	InstallKernel  bool
 	InstallJupyter bool // without asking, if it is missing
-	NoCompletion   bool
 
 	Answers  io.Reader // of a person at a terminal, or nil
 	Messages io.Writer

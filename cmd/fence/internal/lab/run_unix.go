@@ -50,7 +50,7 @@ func Run(ctx context.Context, o Options) error {
 			return err
 		}
 	}
-	if err := l.setUp(p.checkout != "", !serves && !o.NoCompletion); err != nil {
+	if err := l.setUp(p.checkout != ""); err != nil {
 		return err
 	}
 	switch {

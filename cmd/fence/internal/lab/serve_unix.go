@@ -15,10 +15,6 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
-
-	"golang.org/x/sys/unix"
-
-	"fence/internal/janitor"
 )
 
 const (
@@ -56,13 +52,6 @@ func (l *lab) serve(jupyter string, p place) error {
 		if _, err := writeNew(file, []byte(content)); err != nil {
 			return err
 		}
-	}
-	if !l.NoCompletion && !l.has(gopls) {
-		j, err := l.completeLater()
-		if err != nil {
-			l.say("gopls is unavailable (cells and Tab completion still work): %v", err)
-		}
-		defer runtime.KeepAlive(j)
 	}
 	token := cmp.Or(os.Getenv("JUPYTER_TOKEN"), rand.Text())
 	paths := slices.DeleteFunc([]string{l.home, os.Getenv("JUPYTER_PATH")}, func(p string) bool { return p == "" })
@@ -111,28 +100,4 @@ func address(jupyter string, p place, port int, token string) string {
 	u := url.URL{Scheme: "http", Host: net.JoinHostPort(loopback, strconv.Itoa(port)), Path: filepath.Join("/", page, below),
 		RawQuery: url.Values{"token": {token}}.Encode()}
 	return u.String()
-}
-
-// completeLater builds gopls while Jupyter runs. It takes as long as all the rest, and only adds to completion.
-// Jupyter inherits the janitor's lifeline, so the build ends when Jupyter does.
-func (l *lab) completeLater() (*janitor.Janitor, error) {
-	dir, err := os.MkdirTemp(l.home, "build")
-	if err != nil {
-		return nil, err
-	}
-	j, err := janitor.Start(dir)
-	if err != nil {
-		return nil, err
-	}
-	const script = `if said=$(nice "$@" 2>&1); then echo "fence: gopls is ready, for kernels that start from now on"
-		else echo "fence: gopls is unavailable (cells and Tab completion still work): $(echo "$said" | tail -n 1)"; fi`
-	cmd := l.install(gopls)
-	cmd.Path, cmd.Args = "/bin/sh", append([]string{"sh", "-c", script, "sh"}, cmd.Args...)
-	cmd.Env, cmd.Stdout = append(cmd.Env, "GOTMPDIR="+dir), os.Stderr
-	j.Adopt(cmd)
-	if err := cmd.Start(); err != nil {
-		return nil, err
-	}
-	_, err = unix.FcntlInt(j.Lifeline.Fd(), unix.F_SETFD, 0) // only now, or the build would keep itself alive
-	return j, err
 }
