@@ -28,7 +28,8 @@ type library struct {
 // command returns a call of go in GoNB's workspace, which has the modules that the user has added.
 func (l *library) command(args ...string) *exec.Cmd {
 	cmd := exec.Command(l.goPath, args...)
-	cmd.Env, cmd.Dir = buildEnv(l.env), l.files.read(workspaceFile)
+	cmd.Env = append([]string{"GOGC=250"}, l.env...) // with buildEnv, the warm-up of an idle kernel would exceed 100 MB
+	cmd.Dir = l.files.read(workspaceFile)
 	if cmd.Dir == "" {
 		cmd.Dir = filepath.Join(home(), "cell") // fence lab has made it like GoNB's
 	}
