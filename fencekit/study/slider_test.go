@@ -138,6 +138,14 @@ func TestTheCaptionDescribesOneState(t *testing.T) {
 	}
 }
 
+func TestAStillPictureNamesItsState(t *testing.T) {
+	f := ragged(t).Plot("load", "y").Slider("n", "disk")
+	var png strings.Builder // its metadata has the title
+	if err := f.EncodeScreen(&png, 2); err != nil || !strings.Contains(png.String(), "Shown for n 1, disk ") {
+		t.Errorf("got %.200q, %v", png.String(), err)
+	}
+}
+
 func TestSliderMistakesSayWhatToDo(t *testing.T) {
 	t.Chdir(t.TempDir())
 	r := ragged(t)
