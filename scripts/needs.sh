@@ -6,10 +6,12 @@
 #         jupyter (a server, and nbconvert), jupyterlab, buildah, mmdebstrap, dpkg-deb, help2man, zip, spin,
 #         ns3 (the headers of its core), etcd, redis-server, postgres, flake8, mypy,
 #         redis-py (with its types), etcdctl, poppler (pdffonts, pdftotext and pdftoppm),
-#         jupyter-clients (jupyter console, papermill and jupyter_kernel_test), qemu (for arm64 programs)
+#         jupyter-clients (jupyter console, papermill and jupyter_kernel_test), qemu (for arm64 programs),
+#         voila (with jupyterlab_widgets and ipywidgets)
 set -euo pipefail
 own=$(cd "${BASH_SOURCE[0]%/*}/.." && pwd)/out/_jupyterlab # Debian 12 has no JupyterLab, so the tests get their own
 clients=${own%/*}/_clients                                # nor papermill
+voila=${own%/*}/_voila                                    # apart, so that JupyterLab is tested without widgets
 
 has() {
   case $1 in
@@ -22,6 +24,7 @@ has() {
       { command -v jupyter-notebook || command -v jupyter-lab; } >/dev/null ;;
     jupyterlab) command -v jupyter-lab >/dev/null || [[ -x $own/bin/jupyter-lab ]] ;;
     jupyter-clients) [[ -x $clients/bin/papermill ]] ;;
+    voila) [[ -x $voila/bin/voila ]] ;;
     postgres) compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || command -v postgres >/dev/null ;;
     poppler) command -v pdffonts >/dev/null ;;
     qemu) command -v qemu-aarch64 >/dev/null ;;
@@ -46,7 +49,7 @@ packages_of() {
     ns3) echo libns3-dev g++ ;;
     dpkg-deb) echo dpkg ;;
     jupyter) echo jupyter-notebook jupyter-nbconvert python3-nbclient ;;
-    jupyterlab | jupyter-clients) ;;
+    jupyterlab | jupyter-clients | voila) ;;
     simpy) echo python3-simpy3 ;;
     matplotlib) echo python3-matplotlib ;;
     pandas) echo python3-pandas python3-scipy python3-jinja2 python3-tabulate ;;
@@ -88,5 +91,10 @@ if [[ $missing == *jupyter-clients* ]]; then
   command -v micromamba >/dev/null || fail "install micromamba, which fetches Jupyter's clients"
   mkdir -p "${clients%/*}"
   micromamba create -q -y -p "$clients" -c conda-forge jupyter_console papermill jupyter_kernel_test pexpect >/dev/null
+fi
+if [[ $missing == *voila* ]]; then
+  command -v micromamba >/dev/null || fail "install micromamba, which fetches Voilà"
+  mkdir -p "${voila%/*}"
+  micromamba create -q -y -p "$voila" -c conda-forge 'voila=0.5' jupyterlab_widgets 'ipywidgets=8' >/dev/null
 fi
 exec "$BASH" "$0" "$@"

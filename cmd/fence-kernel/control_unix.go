@@ -42,6 +42,7 @@ func (q *queue) serveControl(control zmq4.Socket, interrupt func()) {
 				Restart bool `json:"restart"`
 			}
 			_ = json.Unmarshal(m.content, &content) // the default is not to restart
+			q.endPanels(m)
 			q.answerControl(control, m, map[string]any{"status": "ok", "restart": content.Restart})
 			q.conn.tell(q.gonb, m.kind, content)
 		}

@@ -159,7 +159,7 @@ type comm struct {
 	Target string `json:"target_name"`
 }
 
-// gonbTarget is the only target of comms that the kernel knows. GoNB's widgets use it.
+// gonbTarget is the only target to which a client may open a comm. GoNB's widgets use it.
 const gonbTarget = "gonb_comm"
 
 // refusesComm reports whether a client's message opens a comm to an unknown target. It then closes that comm, as the

@@ -89,6 +89,9 @@ func (c *connection) message(route [][]byte, kind string, parent []byte, content
 		"date": time.Now().UTC().Format("2006-01-02T15:04:05.000000Z")})
 	body, _ := json.Marshal(content) // texts and truth values cannot fail
 	parts := [][]byte{head, parent, []byte("{}"), body}
+	if kind == "comm_open" { // the relay opens only widgets
+		parts[2] = []byte(widgetMetadata)
+	}
 	return zmq4.NewMsgFrom(slices.Concat(route, [][]byte{[]byte(delimiter), c.sign(parts)}, parts)...)
 }
 
@@ -194,6 +197,8 @@ func (c *connection) relayShell(shell, gonb zmq4.Socket, q *queue) {
 		switch {
 		case m.kind == "execute_request" || queries[m.kind] != nil:
 			q.add(m)
+		case m.kind == "comm_msg" || m.kind == "comm_close":
+			return q.takeWidgetMessage(m)
 		case m.kind == "fence_request":
 			go func() {
 				var r request

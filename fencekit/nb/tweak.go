@@ -15,7 +15,6 @@ import (
 	"github.com/janpfeifer/gonb/gonbui/protocol"
 
 	"fence/internal/notebook/cellserver"
-	"fence/internal/sliceutil"
 	"fence/internal/sliderhtml"
 )
 
@@ -34,9 +33,9 @@ var tweakScript string
 // [Context] inside draw to get a context that is cancelled when the reader interrupts the kernel. If a redraw fails or
 // panics, the error is shown as one line and the controls keep working.
 //
-// Tweak needs the kernel of fence lab and Jupyter's own web interface. Elsewhere it shows the output for the initial
-// values, with a note on how to get the controls. In a plain GoNB kernel it behaves like [Interact], so the cell
-// blocks.
+// Tweak needs the kernel of fence lab, and Jupyter's own web interface, VS Code or Voilà. The last two get standard
+// Jupyter widgets. Elsewhere Tweak shows the output for the initial values, with a note on how to get the controls. In
+// a plain GoNB kernel it behaves like [Interact], so the cell blocks.
 func Tweak(draw func(Values) []any, controls ...Control) {
 	if Live() && os.Getenv(cellserver.KernelEnv) == "" {
 		Say("In this kernel, controls hold up the cells below. With the one that fence lab --install-kernel adds they do not.")
@@ -52,7 +51,11 @@ func Tweak(draw func(Values) []any, controls ...Control) {
 	if _, isFolder := out.(*folder); len(controls) > 0 && !isFolder {
 		embedded, err := embedStates(first, bundles)
 		Check(err)
-		Check(out.display(t.offer(first, embedded), ""))
+		if cellserver.WantsWidgets() && !embedded { // precomputed sliders are faster, and need no extension
+			bundles = t.withWidgets(first, bundles)
+		} else {
+			Check(out.display(t.offer(first, embedded), ""))
+		}
 	}
 	for _, b := range bundles {
 		Check(out.display(b, ""))
@@ -87,16 +90,19 @@ func embedStates(values []any, bundles []bundle) (embedded bool, err error) {
 // offer returns the output that appears above the first drawing. It is a line on how to get the controls, which its
 // script replaces if they can work.
 func (t *tweak) offer(first []any, embedded bool) bundle {
-	names := sliceutil.Map(t.controls, func(c Control) string { return c.name })
-	purpose := "change " + strings.Join(names, ", ")
+	const how = ", run this cell in Jupyter; `fence lab` starts it."
+	label := initialValues(t.controls).label()
+	hint := "For controls" + how
 	if embedded {
-		purpose = "export the figure"
+		hint = "To export the figure at paper size" + how
 	}
-	const hint = "To %s, run this cell in Jupyter; %s starts it."
-	line := fmt.Sprintf(hint, purpose, "fence lab")
-	small := "<small>" + fmt.Sprintf(hint, html.EscapeString(purpose), "<code>fence lab</code>") + "</small>"
-	b := bundle{data: map[string]any{plainText: line, htmlText: small}}
-	if !Live() {
+	small := markupToHTML(hint)
+	if !embedded { // otherwise the sliders show their own values, which may change
+		small = html.EscapeString(label) + " " + small
+	}
+	small = "<small>" + small + "</small>"
+	b := bundle{data: map[string]any{plainText: label + " " + hint, htmlText: small}}
+	if !Live() || cellserver.WantsWidgets() {
 		return b
 	}
 	program, err := cellserver.Offer(answerStep)
@@ -114,12 +120,11 @@ func (t *tweak) offer(first []any, embedded bool) bundle {
 	return b
 }
 
-// step is what a page asks for.
-type step struct {
-	Tweak   uint     `json:"tweak"`
-	Values  []string `json:"values"`
-	Resting bool     `json:"resting"` // no control moves, so pictures are sharp
-	Export  string   `json:"export"`  // a format: the figures are written to files, and the answer names them
+// label returns the sentence that says which values a drawing shows.
+func (v Values) label() string { return "Shown for " + v.describe() + "." }
+
+func smallPrint(text string) bundle {
+	return bundle{data: map[string]any{plainText: text, htmlText: "<small>" + html.EscapeString(text) + "</small>"}}
 }
 
 // answerStep draws for a step, after the cell has ended.
@@ -138,7 +143,7 @@ func answerStep(ctx context.Context, request []byte) string {
 }
 
 func drawStep(request []byte) ([]bundle, error) {
-	var s step
+	var s cellserver.Step
 	if json.Unmarshal(request, &s) != nil || s.Tweak >= uint(len(tweaks)) || len(s.Values) != len(tweaks[s.Tweak].controls) {
 		return nil, errors.New("nb: tweak: the request does not match the controls of this cell")
 	}
@@ -153,10 +158,14 @@ func drawStep(request []byte) ([]bundle, error) {
 	if s.Export != "" {
 		return t.export(v, s.Export)
 	}
-	if s.Resting {
-		return bundlesOf(t.last, resting)
+	shown := t.last
+	if s.Labelled {
+		shown = append([]any{smallPrint(v.label())}, shown...)
 	}
-	return bundlesOf(t.last, moving)
+	if s.Resting {
+		return bundlesOf(shown, resting)
+	}
+	return bundlesOf(shown, moving)
 }
 
 // export writes the figures of the last drawing.

@@ -14,8 +14,8 @@ func TestWithoutAPageTheFirstDrawingShowsWithALine(t *testing.T) {
 	if len(f.shown) != 2 || f.shown[1].data[plainText] != "x is 5" {
 		t.Fatalf("got %v", f.shown)
 	}
-	if line := f.shown[0].data[htmlText].(string); !strings.Contains(line, "x, seed") || !strings.Contains(line, "fence lab") ||
-		strings.Contains(line, "<script") {
+	if line := f.shown[0].data[htmlText].(string); !strings.Contains(line, "Shown for x=5, seed=7.") ||
+		!strings.Contains(line, "fence lab") || strings.Contains(line, "<script") {
 		t.Errorf("the line is %q", line)
 	}
 }

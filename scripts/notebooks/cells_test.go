@@ -24,6 +24,13 @@ type session struct {
 type answer struct {
 	Kind, Text, HTML string
 	Content          map[string]any
+	Published        []published
+}
+
+// published is a message on the iopub socket.
+type published struct {
+	Kind              string
+	Metadata, Content map[string]any
 }
 
 // jupyterPython returns the interpreter of the jupyter command, which has jupyter_client.
@@ -63,14 +70,20 @@ func startKernel(t testing.TB, jupyterPath, name string) *session {
 	return &session{t, cmd.Process.Pid, cmd.Dir, json.NewEncoder(in), json.NewDecoder(out)}
 }
 
-func (s *session) ask(control bool, kind string, content map[string]any) (a answer) {
+func (s *session) ask(control bool, kind string, content map[string]any) answer {
 	s.t.Helper()
-	err := s.requests.Encode(map[string]any{"Control": control, "Kind": kind, "Content": content})
+	return s.send(map[string]any{"Control": control, "Kind": kind, "Content": content})
+}
+
+// send passes a request to testdata/client.py.
+func (s *session) send(request map[string]any) (a answer) {
+	s.t.Helper()
+	err := s.requests.Encode(request)
 	if err := cmp.Or(err, s.answers.Decode(&a)); err != nil {
 		s.t.Fatal(err)
 	}
 	if a.Kind == "no reply" {
-		s.t.Fatalf("the kernel does not answer %v", content)
+		s.t.Fatalf("the kernel does not answer %v", request)
 	}
 	return a
 }

@@ -5,6 +5,7 @@ package notebooks
 import (
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -81,12 +82,13 @@ const controlWords = `
 	pictures = i => [...area(i).querySelectorAll("img")].filter(p => p.offsetParent);
 	true`
 
-// path returns the program. make install-tools installs a JupyterLab where the system has none.
+// path returns the program. make install-tools installs JupyterLab and Voilà where the system has none.
 func (f front) path(t *testing.T) string {
 	t.Helper()
 	path, err := exec.LookPath(f.program)
 	if err != nil {
-		own, _ := filepath.Abs(filepath.Join(checkout, "out", "_jupyterlab", "bin", f.program))
+		prefix := "_" + strings.ReplaceAll(f.program, "-", "")
+		own, _ := filepath.Abs(filepath.Join(checkout, "out", prefix, "bin", f.program))
 		if path, err = exec.LookPath(own); err != nil {
 			t.Fatalf("%s is missing; make browser installs it", f.program)
 		}

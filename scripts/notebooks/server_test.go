@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -63,8 +64,14 @@ func newServer(t *testing.T, f front, base string) *server {
 	}
 	port := freePort(t)
 	s.url = "http://127.0.0.1:" + port + base
-	cmd := exec.Command(f.path(t), append(f.options, "--allow-root", "--no-browser", "--ip=127.0.0.1", "--port="+port,
-		"--port-retries=0", "--notebook-dir="+s.dir, "--NotebookApp.base_url="+base, "--ServerApp.base_url="+base)...)
+	args := []string{"--allow-root", "--ip=127.0.0.1", "--port-retries=0", "--notebook-dir=" + s.dir,
+		"--NotebookApp.base_url=" + base, "--ServerApp.base_url=" + base}
+	status := "api/status"
+	if f.name == voila.name {
+		args = []string{s.dir, "--Voila.ip=127.0.0.1", "--base_url=" + base, "--token=" + token}
+		status = ""
+	}
+	cmd := exec.Command(f.path(t), slices.Concat(args, f.options, []string{"--no-browser", "--port=" + port})...)
 	cmd.Env = append(os.Environ(), "JUPYTER_PATH="+filepath.Join(root, ".jupyter"), "JUPYTER_TOKEN="+token)
 	for _, own := range []string{"JUPYTER_CONFIG_DIR", "JUPYTER_DATA_DIR", "JUPYTER_RUNTIME_DIR", "IPYTHONDIR"} {
 		cmd.Env = append(cmd.Env, own+"="+filepath.Join(home, strings.ToLower(own)))
@@ -77,7 +84,7 @@ func newServer(t *testing.T, f front, base string) *server {
 	}
 	s.pid = cmd.Process.Pid
 	t.Cleanup(func() { end(cmd) })
-	if !answers(s.url + "api/status?token=" + token) {
+	if !answers(s.url + status + "?token=" + token) {
 		end(cmd)
 		t.Fatalf("the server does not answer; it says:\n%s", log)
 	}
@@ -127,7 +134,8 @@ func newBrowser(t *testing.T) context.Context {
 	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath("chromium"), chromedp.NoSandbox,
 		chromedp.DisableGPU, chromedp.NoFirstRun, chromedp.WindowSize(1440, 900),
 		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true),
-		chromedp.Flag("disable-sync", true))
+		chromedp.Flag("disable-sync", true),
+		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost")) // no CDN
 	ctx, cancel := chromedp.NewExecAllocator(context.Background(), options...)
 	t.Cleanup(cancel)
 	ctx, cancel = chromedp.NewContext(ctx)

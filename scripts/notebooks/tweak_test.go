@@ -252,7 +252,7 @@ func (s *server) programsEnd(t *testing.T) {
 	p.load()
 	p.until(`ready()`)
 	p.await(`show(0)`)
-	p.says(first, "To change a, run this cell")
+	p.says(first, "For controls, run this cell")
 	p.says(first, "a stands at 30.")
 
 	p.runAll()

@@ -1,26 +1,30 @@
 """Starts the kernel that its argument names, and sends it one request for each line of JSON on standard input.
 
-For each request it prints a line of JSON with the reply, and the text and the HTML of the outputs.
+For each request it prints a line of JSON with the reply, the text and the HTML of the outputs, and all that the kernel
+has published.
 """
 import json
 import queue
 import sys
 import tempfile
 import uuid
+from typing import Any
 
 from jupyter_client import BlockingKernelClient, KernelManager
 
 
-def outputs(client: BlockingKernelClient, request_id: str) -> dict[str, str]:
+def outputs(client: BlockingKernelClient, request_id: str) -> dict[str, Any]:
     """Returns the text and the HTML of the outputs of a request, once the kernel is idle."""
     text, html = '', ''
+    published = []
     while True:
         message = client.get_iopub_msg(timeout=120)
         content = message['content']
+        published.append({'Kind': message['msg_type'], 'Metadata': message['metadata'], 'Content': content})
         if message['parent_header'].get('msg_id') != request_id:
             continue
         if content.get('execution_state') == 'idle':
-            return {'Text': text, 'HTML': html}
+            return {'Text': text, 'HTML': html, 'Published': published}
         data = content.get('data', {})
         text += content.get('text', '') + '\n'.join(content.get('traceback', []))
         text += ('[png] ' if 'image/png' in data else '') + data.get('text/plain', '')
@@ -37,17 +41,20 @@ try:
     client.wait_for_ready(timeout=120)
     for line in sys.stdin:
         request = json.loads(line)
-        channel = client.control_channel if request['Control'] else client.shell_channel
-        receive = client.get_control_msg if request['Control'] else client.get_shell_msg
-        message = client.session.msg(request['Kind'], request['Content'])
+        channel = client.control_channel if request.get('Control') else client.shell_channel
+        receive = client.get_control_msg if request.get('Control') else client.get_shell_msg
+        message = client.session.msg(request['Kind'], request['Content'], metadata=request.get('Metadata'))
         channel.send(message)
         request_id = message['header']['msg_id']
         try:
-            reply = receive(timeout=120)
-            while reply['parent_header']['msg_id'] != request_id:
+            answer = {}
+            if request['Kind'].endswith('_request'):  # the messages of a comm get no reply
                 reply = receive(timeout=120)
-            answer = {'Kind': reply['msg_type'], 'Content': reply['content']}
-            if not request['Control'] and request['Kind'] != 'fence_request':  # these publish no state
+                while reply['parent_header']['msg_id'] != request_id:
+                    reply = receive(timeout=120)
+                answer = {'Kind': reply['msg_type'], 'Content': reply['content']}
+            publishes_state = not request.get('Control') and request['Kind'] != 'fence_request'
+            if request.get('Outputs', publishes_state):
                 answer.update(outputs(client, request_id))
         except queue.Empty:
             answer = {'Kind': 'no reply'}

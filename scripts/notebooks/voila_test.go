@@ -1,0 +1,74 @@
+//go:build browser
+
+package notebooks
+
+import (
+	"path/filepath"
+	"testing"
+)
+
+var voila = front{
+	name: "voila", program: "voila", page: "voila/render/%[1]s.ipynb",
+	loaded: `!!document.querySelector(".jp-Cell img")`,
+	words: `
+		ready = () => true;
+		area = i => document.querySelectorAll(".jp-CodeCell")[i];
+		button = (i, text) => [...area(i).querySelectorAll("button")].find(b => b.innerText === text);`,
+}
+
+const voilaCell = `
+t := study.Sweep("margin=0s,1s", "lease=3s,4s", "trials=10")
+nb.Tweak(func(in nb.Values) []any {
+	f := t.Where("lease", in.Text("lease")).Plot("margin", "abort_pct")
+	if in.Bool("all leases") {
+		f = t.Plot("margin", "abort_pct").Slider("lease")
+	}
+	return []any{f.Title(fmt.Sprint("At ", in.Duration("time")))}
+}, nb.DurationSlider("time", 0, time.Second, 50*time.Millisecond, 0), nb.Selector("lease", "3s", "4s"),
+	nb.CheckBox("all leases", false))`
+
+func TestBrowserVoila(t *testing.T) {
+	t.Parallel()
+	s := newServer(t, voila, "/")
+	s.put(t, "controls", voilaCell, "e := fencekit.New()\ne.Trials = 200\npicker.Margin(e)")
+	p := s.open(t, "controls")
+	p.do(`slider = i => area(i).querySelector(".noUi-base, input[type=range]")`)
+	p.until(`!!slider(0) && !!button(0, "Export PNG") && pictures(0).length === 1`)
+	p.photograph("first")
+	p.drag(0, 0, 1.1)
+	p.until(`pictures(0).length === 1 && pictures(0)[0].alt.includes("At 1s")`)
+	p.do(`menu = area(0).querySelector("select"), menu.selectedIndex = 1,
+		menu.dispatchEvent(new Event("change", {bubbles: true}))`)
+	p.says(0, "time=1s, lease=4s")
+	p.do(`button(0, "Export PNG").click()`)
+	p.says(0, "Wrote figures/")
+	p.photograph("exported")
+	if files, _ := filepath.Glob(filepath.Join(s.dir, "figures", "*time-1s-lease-4s*.png")); len(files) != 1 {
+		t.Errorf("Export has written %v", files)
+	}
+	p.do(`area(0).querySelector("input[type=checkbox]").click()`)
+	p.until(`!!area(0).querySelector(".swap-controls input")`) // the drawing's own script has run
+	p.do(`button(0, "Reset").click()`)
+	p.says(0, "time=0s, lease=3s, all leases=false")
+	p.until(`menu.selectedIndex === 0 && area(0).querySelector(".widget-readout").innerText === "0.00"`)
+
+	p.until(`!!slider(1) && !!button(1, "Download PNG")`)
+	p.do(`before = area(1).querySelector(".swap-picture").innerHTML`)
+	p.drag(1, 0.02, 0.5)
+	p.until(`area(1).querySelector(".swap-picture").innerHTML !== before`)
+	p.photograph("margin")
+}
+
+func TestBrowserVoilaWithoutWidgets(t *testing.T) {
+	t.Parallel()
+	plain := voila
+	plain.options = []string{"--VoilaConfiguration.extension_denylist=@jupyter-widgets/jupyterlab-manager",
+		"--VoilaConfiguration.extension_denylist=@voila-dashboards/widgets-manager8"}
+	s := newServer(t, plain, "/")
+	s.put(t, "controls", voilaCell)
+	p := s.open(t, "controls")
+	p.says(0, "in Voilà with jupyterlab_widgets")
+	p.says(0, "Shown for time=0s")
+	p.until(`pictures(0).length === 1`)
+	p.photograph("no-widgets")
+}

@@ -1,0 +1,96 @@
+//go:build notebook
+
+package notebooks
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os/exec"
+	"strings"
+	"testing"
+)
+
+type object = map[string]any
+
+// editor sends requests as VS Code does, and keeps all that the kernel publishes.
+type editor struct {
+	*session
+	log []published
+	ids map[any]any // of the comms, by the description of their widget
+}
+
+// expect sends a request, and checks that the kernel publishes some texts before it is idle.
+func (e *editor) expect(request object, texts ...string) {
+	e.t.Helper()
+	messages := e.send(request).Published
+	e.log = append(e.log, messages...)
+	for _, m := range messages {
+		if m.Kind == "comm_open" {
+			e.ids[m.Content["data"].(object)["state"].(object)["description"]] = m.Content["comm_id"]
+		}
+	}
+	for _, text := range texts {
+		if got := fmt.Sprint(messages); !strings.Contains(got, text) {
+			e.t.Errorf("%v: got %.3000s\nwant %q", request, got, text)
+		}
+	}
+}
+
+func (e *editor) execute(cell, code string, texts ...string) {
+	e.t.Helper()
+	e.expect(object{"Kind": "execute_request", "Content": object{"code": code},
+		"Metadata": object{"cellId": "vscode-notebook-cell:/a.ipynb#" + cell}}, texts...)
+}
+
+func (e *editor) to(widget, data string) object {
+	return object{"Kind": "comm_msg", "Content": object{"comm_id": e.ids[widget], "data": json.RawMessage(data)}}
+}
+
+func (e *editor) update(widget, key string, value any) object {
+	return e.to(widget, fmt.Sprintf(`{"method": "update", "state": {%q: %v}, "buffer_paths": []}`, key, value))
+}
+
+func TestWidgetsFollowTheProtocol(t *testing.T) {
+	t.Parallel()
+	const cell = `nb.Tweak(func(in nb.Values) []any {
+		time.Sleep(20 * time.Millisecond)
+		return []any{fmt.Sprintln(word, in.Float("x"), in.Text("menu"), in.Bool("box"))}
+	}, nb.Slider("x", -1, 50, 0.1, 2), nb.Selector("menu", "a", "b"), nb.CheckBox("box", false))`
+	e := &editor{session: startSession(t), ids: map[any]any{}}
+	e.execute("first", `const word = "got"`)
+	e.execute("second", cell, "widget-view+json", "run this cell", "Shown for x=2, menu=a, box=false.", "got 2 a false")
+	e.expect(e.update("x", "value", "0.30000000000000004"), "got 0.3 a false", "Shown for x=0.3,")
+	e.expect(e.update("x", "value", "-1e-17"), "got 0 a false")
+	e.expect(e.update("menu", "index", 7), "must be one of a, b")
+	e.expect(e.update("menu", "index", 1), "got 0 b false")
+	e.expect(e.update("box", "value", true), "got 0 b true")
+	for x := range 40 {
+		move := e.update("x", "value", x)
+		move["Outputs"] = false // so the client does not wait
+		e.expect(move)
+	}
+	e.expect(e.update("x", "value", 40), "got 40 b true")
+	e.expect(e.to("x", `{"method": "request_state"}`), "FloatSliderModel", "value:40")
+	e.expect(e.to("Reset", `{"method": "custom", "content": {"event": "click"}}`), "got 2 a false", "index:0")
+	e.execute("first", `const word = "now"`, "word has changed. Run their cell, [2], again.")
+	e.expect(e.update("x", "value", 41))
+	if strings.Contains(fmt.Sprint(e.log), "got 41") {
+		t.Error("an outdated control has drawn")
+	}
+	e.execute("second", cell, "comm_close", "now 2 a false")
+	e.expect(object{"Kind": "comm_close", "Content": object{"comm_id": e.ids["x"]}}, "comm_close")
+	if open := e.ask(false, "comm_info_request", object{}).Content["comms"].(object); len(open) > 0 {
+		t.Errorf("these comms are still open: %v", open)
+	}
+	e.execute("second", cell)
+	e.expect(object{"Control": true, "Kind": "shutdown_request", "Content": object{"restart": true},
+		"Outputs": true}, "These controls have ended", "disabled:true")
+
+	log, _ := json.Marshal(e.log) // it has been decoded from JSON
+	check := exec.Command(checkout+"/out/_voila/bin/python", "testdata/widget_spec.py")
+	check.Stdin = bytes.NewReader(log)
+	if said, err := check.CombinedOutput(); err != nil {
+		t.Errorf("%v (scripts/needs.sh --install voila installs ipywidgets)\n%s", err, said)
+	}
+}
