@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/study"
+	"fence/internal/testenv"
 )
 
 // The other files use only what version 0.5.0 has.
@@ -22,6 +23,7 @@ func init() {
 
 // Each mutant loses or invents evidence in one of the ways that version 0.5.0 did.
 func TestThePipelinesCatchMutants(t *testing.T) {
+	testenv.Slow(t)
 	prepare(t)
 	everywhere := func(f frame.Frame, notes []frame.Note) frame.Frame {
 		return f.WithNotes(func(int) []frame.Note { return notes })

@@ -164,6 +164,8 @@ func TestNoPipelineStrengthensAClaimOrDescribesRowsThatAreGone(t *testing.T) {
 	pipelines := 200
 	if testenv.Long() {
 		pipelines = 3000
+	} else if testenv.Short() {
+		pipelines = 20
 	}
 	for _, s := range scenarios {
 		t.Run(s.name, func(t *testing.T) {
