@@ -62,11 +62,15 @@ func (q *queue) takePanel(cause, output message) bool {
 
 // build opens all widgets, and returns the outermost.
 func (p *panel) build(cause message) *widget {
+	// The default width leaves a slider with a long label no track.
+	layout := p.open(cause, "Layout", object{"width": "auto", "max_width": "50em",
+		"_model_module": baseModule, "_view_module": baseModule})
 	for _, c := range p.Controls {
 		kind, style, state := modelOf(c)
 		state["description"] = c.Label
+		state["layout"] = layout
 		state["style"] = p.open(cause, style, object{"description_width": "initial", // or long labels are cut off
-			"_view_name": "StyleView", "_view_module": "@jupyter-widgets/base"})
+			"_view_name": "StyleView", "_view_module": baseModule})
 		input := p.open(cause, kind, state)
 		input.react = func(message) cellserver.Step { return p.step() }
 		p.inputs = append(p.inputs, input)
@@ -145,20 +149,28 @@ func (p *panel) reset(cause message) cellserver.Step {
 	return p.step()
 }
 
-// draw shows the program's answer to a step, unless the controls have moved on. It then calls done with q.mu held.
-func (p *panel) draw(cause message, s cellserver.Step, done func()) {
+// draw shows the program's answer to a step, unless the controls have moved on.
+func (p *panel) draw(cause message, s cellserver.Step) {
 	p.turn.Lock()
 	defer p.turn.Unlock()
 	p.q.mu.Lock()
 	defer p.q.mu.Unlock()
-	defer done()
 	if s.Export == "" && !slices.Equal(s.Values, p.step().Values) {
 		return
 	}
-	encoded, _ := json.Marshal(s) // texts and numbers cannot fail
-	p.q.mu.Unlock()               // cells run meanwhile
+	encoded, _ := json.Marshal(s)           // texts and numbers cannot fail
+	waiting := !s.Resting || s.Export != "" // a sharper copy of the same picture needs no note
+	time.AfterFunc(restDelay, func() {
+		p.q.mu.Lock()
+		defer p.q.mu.Unlock()
+		if waiting {
+			p.say(cause, "Drawing …")
+		}
+	})
+	p.q.mu.Unlock() // cells run meanwhile
 	r := p.q.answerPage(request{Program: p.Program, Step: encoded})
 	p.q.mu.Lock()
+	waiting = false
 	switch {
 	case !r.Alive:
 		p.say(cause, cmp.Or(r.Outdated, endedNote))
@@ -184,7 +196,7 @@ func (p *panel) show(cause message, s cellserver.Step, drawing string) {
 		p.toolbar.set(cause, object{"children": p.buttons})
 	}
 	s.Resting = true
-	time.AfterFunc(restDelay, func() { p.draw(cause, s, func() {}) })
+	time.AfterFunc(restDelay, func() { p.draw(cause, s) })
 }
 
 func (p *panel) say(cause message, text string) {
@@ -200,7 +212,7 @@ func (p *panel) checkOutdated(cause message) {
 	if p.outdated != "" {
 		p.say(cause, p.outdated)
 	} else if before != "" {
-		go p.draw(cause, p.step(), func() {})
+		go p.draw(cause, p.step())
 	}
 }
 
@@ -209,6 +221,7 @@ func (q *queue) endPanels(cause message) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	for _, p := range q.panels {
+		p.outdated = endedNote // a drawing in progress must not erase it
 		p.say(cause, endedNote)
 		for _, w := range slices.Concat(p.inputs, p.buttons) {
 			w.set(cause, object{"disabled": true})

@@ -18,7 +18,8 @@ const (
 	widgetMetadata = `{"version":"2.0.0"}` // of comm_open
 	widgetViewType = "application/vnd.jupyter.widget-view+json"
 	widgetModule   = "@jupyter-widgets/controls"
-	widgetVersion  = "2.0.0" // of the module
+	baseModule     = "@jupyter-widgets/base"
+	widgetVersion  = "2.0.0" // of both modules
 )
 
 type object = map[string]any
@@ -119,9 +120,9 @@ func (q *queue) takeWidgetMessage(m message) bool {
 			w.set(m, w.state)
 		case w.react != nil && (method == "update" || method == "custom"):
 			maps.Copy(w.state, content.Data.State)
-			// The client holds back a control's next value until idle, so drawings do not pile up.
-			go p.draw(m, w.react(m), func() { q.publishIdle(m) })
-			return true
+			// Idle must not wait for the drawing. The client holds back a control's next value until then, and a
+			// click on Reset or Export would overtake it.
+			go p.draw(m, w.react(m))
 		}
 		q.publishIdle(m)
 		return true

@@ -19,6 +19,7 @@ var voila = front{
 const voilaCell = `
 t := study.Sweep("margin=0s,1s", "lease=3s,4s", "trials=10")
 nb.Tweak(func(in nb.Values) []any {
+	time.Sleep(in.Duration("time"))
 	f := t.Where("lease", in.Text("lease")).Plot("margin", "abort_pct")
 	if in.Bool("all leases") {
 		f = t.Plot("margin", "abort_pct").Slider("lease")
@@ -51,6 +52,9 @@ func TestBrowserVoila(t *testing.T) {
 	p.do(`button(0, "Reset").click()`)
 	p.says(0, "time=0s, lease=3s, all leases=false")
 	p.until(`menu.selectedIndex === 0 && area(0).querySelector(".widget-readout").innerText === "0.00"`)
+	p.drag(0, 0, 1.1) // Export must not overtake the last position while a slow drawing is in progress
+	p.do(`button(0, "Export PNG").click()`)
+	p.says(0, "time-1s-lease-3s")
 
 	p.until(`!!slider(1) && !!button(1, "Download PNG")`)
 	p.do(`before = area(1).querySelector(".swap-picture").innerHTML`)

@@ -7,8 +7,10 @@ import (
 	"encoding/json"
 	"fmt"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 )
 
 type object = map[string]any
@@ -20,10 +22,16 @@ type editor struct {
 	ids map[any]any // of the comms, by the description of their widget
 }
 
-// expect sends a request, and checks that the kernel publishes some texts before it is idle.
+// expect sends a request, and checks that the kernel publishes some texts. A widget's drawing may come after the
+// kernel is idle, so expect polls for it.
 func (e *editor) expect(request object, texts ...string) {
 	e.t.Helper()
 	messages := e.send(request).Published
+	isMissing := func(text string) bool { return !strings.Contains(fmt.Sprint(messages), text) }
+	for i := 0; i < 600 && request["Kind"] == "comm_msg" && slices.ContainsFunc(texts, isMissing); i++ {
+		time.Sleep(100 * time.Millisecond)
+		messages = append(messages, e.send(e.to("x", `{}`)).Published...)
+	}
 	e.log = append(e.log, messages...)
 	for _, m := range messages {
 		if m.Kind == "comm_open" {
@@ -75,10 +83,11 @@ func TestWidgetsFollowTheProtocol(t *testing.T) {
 	e.expect(e.to("Reset", `{"method": "custom", "content": {"event": "click"}}`), "got 2 a false", "index:0")
 	e.execute("first", `const word = "now"`, "word has changed. Run their cell, [2], again.")
 	e.expect(e.update("x", "value", 41))
+	e.execute("third", "1") // time for a drawing
+	e.execute("second", cell, "comm_close", "now 2 a false")
 	if strings.Contains(fmt.Sprint(e.log), "got 41") {
 		t.Error("an outdated control has drawn")
 	}
-	e.execute("second", cell, "comm_close", "now 2 a false")
 	e.expect(object{"Kind": "comm_close", "Content": object{"comm_id": e.ids["x"]}}, "comm_close")
 	if open := e.ask(false, "comm_info_request", object{}).Content["comms"].(object); len(open) > 0 {
 		t.Errorf("these comms are still open: %v", open)
