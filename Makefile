@@ -28,12 +28,11 @@ only = $(shell $(PACKAGES) | grep -E '/($(1))$$')
 except = $(shell $(PACKAGES) | grep -vE '/($(1))$$')
 
 LIVE_NEEDS := etcd redis-server postgres flake8 mypy redis-py
-NEEDS := node npm gcc pandas matplotlib poppler chromium firefox jupyter jupyterlab $(LIVE_NEEDS)
+NEEDS := node npm gcc pandas matplotlib poppler chromium firefox jupyter jupyterlab voila $(LIVE_NEEDS)
 TOOLS := $(NEEDS) simpy dpkg-deb help2man zip
-TYPED_PYTHON := test/bench/peers/simpy_leader.py
+TYPED_PYTHON := test/bench/peers/simpy_leader.py scripts/notebooks/testdata/widget_spec.py
 TAGS := interop,browser,notebook,container,qemu
-# Sets up the notebook kernel without gopls, which only adds to completion.
-KERNEL := go run ./cmd/fence lab --setup-only --no-completion
+KERNEL := go run ./cmd/fence lab --setup-only
 # Vet is part of `make lint`, and CI does not trust cached results.
 TEST_FLAGS := -vet=off $(if $(CI),-count=1)
 # The test cache does not notice a change in an outside program, such as a browser or a server.
@@ -117,7 +116,7 @@ clean:
 
 # Sets up the notebook kernel in .jupyter without starting JupyterLab.
 lab-kernel:
-	go run ./cmd/fence lab --setup-only
+	$(KERNEL)
 
 # Builds a static web site in out/site: players, lessons, the report, the stored notebooks and the figures.
 site:
@@ -258,14 +257,14 @@ scripts:
 
 # Tests the generated pages and the notebooks in headless browsers. Screenshots go to out/screenshots.
 browser:
-	scripts/needs.sh chromium firefox jupyter jupyterlab
+	scripts/needs.sh chromium firefox jupyter jupyterlab voila
 	$(KERNEL)
 	FENCE_SCREENSHOTS=$(SCREENSHOTS) $(GOTEST) -tags browser -timeout 20m -run '^TestBrowser' \
 		./cmd/fence ./scripts/notebooks
 
 # Runs every notebook on the real kernel, and checks that its stored outputs are current.
 notebooks-test:
-	scripts/needs.sh jupyter
+	scripts/needs.sh jupyter voila
 	$(KERNEL)
 	$(GOTEST) -tags notebook -timeout 30m -parallel 3 -skip '^TestLong' ./scripts/notebooks
 
