@@ -23,7 +23,7 @@ var mayReadPhrases = []string{
 	"fencekit/nb/save.go", "fencekit/lesson/expect_parts.go",
 	// The files of earlier releases.
 	"fencekit/frame/role_old.go", "fencekit/logfile/reports_released.go", "cmd/fence/internal/causalview/notes.go",
-	"internal/experiment/captions/captions.go",
+	"internal/experiment/captions/released.go",
 }
 
 // releasedValues are values of exported fields, Parameter.Kind and ntplog's Format, and so are never reworded.
