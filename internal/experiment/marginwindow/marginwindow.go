@@ -33,6 +33,8 @@ const (
 // Find returns the window that shows best what a margin up to the largest does, or nil if no trial sends enough writes.
 func Find(ctx context.Context, e fencekit.Experiment, largest time.Duration) (best *Window, err error) {
 	e.Params.Margin = 0
+	// Each worker's Runner would call it, all at once. Its warnings are about rates, which a window does not have.
+	e.OnHorizon = func(fencekit.HorizonCheck) {}
 	newWorker := func() func(int) *Window {
 		runner := e.Runner()
 		var sent []lease.Write
