@@ -10,7 +10,6 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"fence/fencekit/frame"
-	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 )
@@ -22,6 +21,8 @@ type Band struct {
 	X, Y string
 	// By is the column that tells series apart; "" means that all rows are one. Each series has its own band.
 	By string
+	// Styles sets names and looks by value. It may be nil.
+	Styles *Styles
 	// Low and High are the columns with the edges of the band; "" for both is no band. A missing edge leaves a gap.
 	Low, High string
 	// Joined draws each series as a line. Rows with the same X keep their order, so that two of them make a step.
@@ -36,35 +37,32 @@ type Band struct {
 // Figure returns the chart of a frame. A column that is not there, a missing X, an infinite cell, Low above High, more
 // series than can be told apart, and a frame with nothing to draw are errors.
 func (o Band) Figure(f frame.Frame) (*Figure, error) {
-	t, banded := tableOf("band", f), o.Low != "" || o.High != ""
+	t, banded := tableOf("band", f).withStyles(o.Styles), o.Low != "" || o.High != ""
 	if !t.set("X", o.X, "Y", o.Y) || banded && !t.set("Low", o.Low, "High", o.High) {
 		return nil, t.err()
 	}
 	xs, ys, lows, highs := t.numbers(o.X), t.sparse(o.Y), t.sparse(o.Low), t.sparse(o.High)
-	by := slices.Repeat([]string{inWords(f, o.Y)}, f.Rows())
-	if o.By != "" {
-		by = t.texts(o.By)
-	}
 	o.XLabel, o.YLabel, o.BandName = t.label(o.XLabel, o.X), t.label(o.YLabel, o.Y), cmp.Or(o.BandName, "bound")
-	d := bandData{o: o, names: sliceutil.Distinct(by)}
-	if most := len(Paper().Series); len(d.names) > most {
-		t.fail("column %q has %d series: at most %d can be drawn in distinct styles", o.By, len(d.names), most)
+	d := bandData{o: o, grouping: t.group(groupOptions{by: nonEmpty(o.By, nil), fallback: inWords(f, o.Y)})}
+	if most := len(Paper().Series); len(d.colours) > most {
+		t.fail("column %q has %d series: at most %d can be drawn in distinct styles", o.By, len(d.colours), most)
 	}
 	if err := t.err(); err != nil {
 		return nil, err
 	}
-	d.series = make([]bandSeries, len(d.names))
-	rows := sliceutil.UpTo(len(xs))
-	slices.SortStableFunc(rows, func(a, b int) int { return cmp.Compare(xs[a], xs[b]) })
-	for _, i := range rows {
-		if lows[i] > highs[i] {
-			t.fail("columns %q and %q, row %d: %v and %v: the lower limit must not exceed the upper limit",
-				o.Low, o.High, i, lows[i], highs[i])
-			return nil, t.err()
+	d.bands = make([]bandSeries, len(d.colours))
+	for _, s := range d.series {
+		sortBy(s.rows, xs)
+		for _, i := range s.rows {
+			if lows[i] > highs[i] {
+				t.fail("columns %q and %q, row %d: %v and %v: the lower limit must not exceed the upper limit",
+					o.Low, o.High, i, lows[i], highs[i])
+				return nil, t.err()
+			}
+			d.bands[s.colour].add(xs[i], ys[i], lows[i], highs[i])
 		}
-		d.series[slices.Index(d.names, by[i])].add(xs[i], ys[i], lows[i], highs[i])
 	}
-	if !slices.ContainsFunc(d.series, func(s bandSeries) bool { return s.points != nil || s.banded }) {
+	if !slices.ContainsFunc(d.bands, func(s bandSeries) bool { return s.points != nil || s.banded }) {
 		t.fail("column %q: every cell is missing and there is no band; there is nothing to draw", o.Y)
 		return nil, t.err()
 	}
@@ -76,8 +74,9 @@ func (o Band) Figure(f frame.Frame) (*Figure, error) {
 		Chart: &chart.Chart{
 			X:     chart.Axis{Label: o.XLabel, Values: xs},
 			Y:     chart.Axis{Label: o.YLabel, Values: chart.Finite(slices.Concat(ys, lows, highs)), Grid: true},
-			Marks: d.marks, Series: d.names, Aspect: 0.55,
+			Marks: d.marks, Series: keysOf(d.colourValues), Aspect: 0.55,
 		},
+		grouping: d.grouping,
 		columns:  t.columns(o.X, o.Y),
 		subject:  yAgainstX(f, nonEmpty(o.By, nil), Facets{}),
 		describe: describe,
@@ -124,9 +123,9 @@ func (s *bandSeries) add(x, y, low, high float64) {
 }
 
 type bandData struct {
-	o      Band
-	names  []string
-	series []bandSeries
+	grouping
+	o     Band
+	bands []bandSeries // by colour
 }
 
 // marks adds the bands, their edges, the values and the crosses, in that order. Fills are opaque, so this keeps a wide
@@ -135,8 +134,8 @@ func (d bandData) marks(pl *chart.Plot) {
 	p, cross := pl.P, Style{Color: pl.P.Ink, Shape: Times}
 	var edges, values, crosses []plot.Plotter
 	var others chart.Legend
-	for i, style := range sharedStyles(pl, d.names) {
-		s := d.series[i]
+	for i, style := range d.colourStyles(pl) {
+		s := d.bands[i]
 		if s.banded {
 			fill := canvas.Mix(p.Faint, p.Background, 0.4)
 			edge := draw.LineStyle{Color: canvas.Mix(style.Color, p.Background, 0.5), Width: p.Hair}
@@ -146,11 +145,11 @@ func (d bandData) marks(pl *chart.Plot) {
 		}
 		if joined := d.o.Joined && len(s.points) > 1; joined {
 			values = append(values, chart.Line(s.points, canvas.LineStyle(style, p.Line)))
-			pl.Legend.AddLine(d.names[i], style, true, false)
-			pl.NameLine(d.names[i], s.points, style)
+			pl.Legend.AddLine(d.colours[i], style, true, false)
+			pl.NameLine(d.colours[i], s.points, style)
 		} else if s.points != nil {
-			values = append(values, chart.Markers(fine(p), s.points, style))
-			pl.Legend.AddMarker(d.names[i], style)
+			values = append(values, chart.Markers(fine(p), s.points, canvas.WithMarker(style)))
+			pl.Legend.AddMarker(d.colours[i], style)
 		}
 		if s.outside != nil {
 			crosses = append(crosses, chart.Markers(p, s.outside, cross))
@@ -171,7 +170,7 @@ func fine(p *canvas.Renderer) *canvas.Renderer {
 // verdict counts the values outside the band.
 func (d bandData) verdict() string {
 	bounded, outside := 0, 0
-	for _, s := range d.series {
+	for _, s := range d.bands {
 		bounded, outside = bounded+s.bounded, outside+len(s.outside)
 	}
 	if bounded == 0 {
@@ -184,10 +183,10 @@ func (d bandData) verdict() string {
 // ranges says from where to where each series goes.
 func (d bandData) ranges(axis chart.Axis) string {
 	var parts []string
-	for i, s := range d.series {
+	for i, s := range d.bands {
 		if _, _, low, high := chart.Extent(s.points); s.points != nil {
 			extent := trend(inUnit(axis, []float64{low, high}), true)
-			parts = append(parts, forName(d.names[i])+"the value "+extent+unitSuffix(axis))
+			parts = append(parts, forName(d.colours[i])+"the value "+extent+unitSuffix(axis))
 		}
 	}
 	return canvas.PlainText(sentences(parts...))

@@ -102,7 +102,9 @@ func (d *curvesData) addSeries(pl *chart.Plot, s series, style Style) {
 		if d.o.Joined {
 			pl.Mark(chart.Line(d.path(d.ys, piece), line))
 		}
-		if d.marked(s) || len(piece) == 1 && (d.stepEnds == nil || len(s.rows) == 1) {
+		if !d.o.Joined || len(piece) == 1 && (d.stepEnds == nil || len(s.rows) == 1) {
+			pl.Mark(chart.Markers(p, points, canvas.WithMarker(style)))
+		} else if d.marked(s) {
 			pl.Mark(chart.Markers(p, points, style))
 		} else if d.dashes != nil {
 			pl.Mark(chart.SparseMarkers(p, points, style))

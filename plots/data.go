@@ -23,6 +23,9 @@ type table struct {
 	chart string
 	f     frame.Frame
 	errs  []error
+
+	sheet      styleSheet
+	categories []string // see Styles
 }
 
 // tableOf returns a reader of a chart's frame, which must have rows.

@@ -54,6 +54,7 @@ func (o Pareto) Figure(f frame.Frame) (*Figure, error) {
 		d.by = t.valueNames(o.By)
 	}
 	d.postures = sliceutil.Distinct(d.by)
+	d.keys = keysOf(t.identify(d.by, nonEmpty(o.By, nil)...))
 	if n := len(Paper().Series) - 1; len(d.postures) > n {
 		t.fail("column %q: has %d postures, %s; at most %d can be drawn in distinct styles", o.By, len(d.postures),
 			strings.Join(d.postures, ", "), n)
@@ -75,7 +76,7 @@ func (o Pareto) Figure(f frame.Frame) (*Figure, error) {
 	y := intervalAxis(o.RiskLabel, risks, d.riskLows, d.riskHighs, true)
 	x.FromZero, y.Log = true, true
 	return t.figure(chartBody{
-		Chart:    &chart.Chart{X: x, Y: y, Marks: d.marks, Series: d.postures, Aspect: 0.85},
+		Chart:    &chart.Chart{X: x, Y: y, Marks: d.marks, Series: d.keys, Aspect: 0.85},
 		columns:  t.columns(o.Cost, o.Risk),
 		points:   d.points,
 		subject:  yAgainstX(f, nil, Facets{}),
@@ -105,6 +106,7 @@ type paretoData struct {
 	dominated           []bool
 	unseen              []int // the rows whose risk is 0 only because the trials saw no event
 	interval            string
+	keys                []string // of the postures
 }
 
 // dominated reports for each point whether another is at most as large in both coordinates, and smaller in one.
@@ -146,7 +148,7 @@ func (d paretoData) steps() []chart.XY {
 }
 
 func (d paretoData) marks(pl *chart.Plot) {
-	p, styles := pl.P, sharedStyles(pl, d.postures)
+	p, styles := pl.P, sharedStyles(pl, d.keys)
 	costs, risks := sliceutil.Map(d.points, func(q chart.XY) float64 { return q.X }), heights(d.points)
 	rowsOf := sliceutil.Map(d.postures, func(posture string) []int {
 		return sliceutil.Where(sliceutil.UpTo(len(d.by)), func(i int) bool { return d.by[i] == posture })

@@ -50,6 +50,11 @@ func lookOfPosture(name string) (look postureLook, builtIn bool) {
 	return postureLooks[i], true
 }
 
+func isBuiltIn(posture string) bool {
+	_, builtIn := lookOfPosture(posture)
+	return builtIn
+}
+
 // postureWords returns what a picture calls a posture. Any other name is returned as it is.
 func postureWords(name string) string {
 	look, _ := lookOfPosture(name)
@@ -73,12 +78,12 @@ func seriesStyles(p *canvas.Renderer, names []string) []Style {
 		look, builtIn := lookOfPosture(name)
 		if !builtIn {
 			look.series, free = free[0], free[1:]
-			return p.Series[look.series%len(p.Series)]
+			n := len(p.Series)
+			style := p.Series[(look.series+look.series/n)%n] // a colour that repeats gets another dash and marker
+			style.Color, style.Fill = p.Series[look.series%n].Color, p.Series[look.series%n].Fill
+			return style
 		}
-		style := p.Series[look.series%len(p.Series)]
-		style.Color = look.ink(p)
-		style.Fill = canvas.Mix(p.Background, style.Color, 0.35)
-		return style
+		return recolored(p, p.Series[look.series%len(p.Series)], look.ink(p))
 	})
 }
 

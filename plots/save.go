@@ -26,8 +26,8 @@ func FormatOf(path string) (string, error) {
 	return format, nil
 }
 
-// Save writes the figure to a file in the format of its ending, and what Text returns to one beside it whose name has
-// .txt after the whole of it. Both are written or none, and neither is ever there in part.
+// Save writes the figure to a file in the format of its ending, and what TextFor returns to one beside it whose name
+// has .txt after the whole of it. Both are written or none, and neither is ever there in part.
 func (f *Figure) Save(path string) error {
 	format, err := FormatOf(path)
 	if err != nil {
@@ -48,7 +48,7 @@ func (f *Figure) Save(path string) error {
 	}
 	defer text.Abort()
 	file.Write(content) // what fails is an error of the commit
-	text.Write([]byte(f.Text()))
+	text.Write([]byte(f.TextFor(format)))
 	if err := outfile.Commit(text, file); err != nil {
 		return unsaved(err)
 	}

@@ -26,11 +26,12 @@ func TestSaveWritesTheFigureAndItsText(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if want := bytesOf(t, figure, strings.ToLower(filepath.Ext(name)[1:])); !bytes.Equal(got, want) {
+		format := strings.ToLower(filepath.Ext(name)[1:])
+		if want := bytesOf(t, figure, format); !bytes.Equal(got, want) {
 			t.Errorf("%s: holds other bytes than Bytes gives", name)
 		}
-		if text, err := os.ReadFile(path + ".txt"); err != nil || string(text) != figure.Text() {
-			t.Errorf("%s.txt: got %q and %v, want what Text gives", name, text, err)
+		if text, err := os.ReadFile(path + ".txt"); err != nil || string(text) != figure.TextFor(format) {
+			t.Errorf("%s.txt: got %q and %v, want what TextFor gives", name, text, err)
 		}
 	}
 }

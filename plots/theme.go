@@ -59,6 +59,8 @@ type Style = struct {
 	Dash  []vg.Length
 	Shape Shape
 	Hatch Hatch
+	// Width is the width of a line; 0 means the theme's.
+	Width vg.Length
 }
 
 // Roles are the styles of things that mean the same in every chart, by what they are.
@@ -91,10 +93,11 @@ func Screen() Theme { return Theme(canvas.Screen()) }
 // Dark returns the theme for slides: like Screen, on a nearly black background.
 func Dark() Theme { return Theme(canvas.Dark()) }
 
-// WithType returns the theme with labels of a size, and all other type in proportion.
+// WithType returns the theme with labels of a size, and all other type, lines and markers in proportion.
 func (t Theme) WithType(size vg.Length) Theme {
 	by := size / t.LabelSize
 	t.TitleSize, t.LabelSize, t.TickSize, t.NoteSize = by*t.TitleSize, size, by*t.TickSize, by*t.NoteSize
+	t.Line, t.Thin, t.Hair, t.Mark, t.Gap = by*t.Line, by*t.Thin, by*t.Hair, by*t.Mark, by*t.Gap
 	return t
 }
 

@@ -63,11 +63,15 @@ func Duration(d time.Duration) string {
 	return text
 }
 
-// Capitalize returns text with its first letter in upper case.
+// Capitalize returns text with its first letter in upper case, unless that is a symbol such as δ or the p of p_late.
 func Capitalize(text string) string {
 	first, size := utf8.DecodeRuneInString(text)
 	if size == 0 {
 		return ""
+	}
+	next, _ := utf8.DecodeRuneInString(text[size:])
+	if next == '_' || unicode.Is(unicode.Greek, first) && !unicode.Is(unicode.Greek, next) {
+		return text
 	}
 	return string(unicode.ToUpper(first)) + text[size:]
 }

@@ -8,7 +8,6 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/internal/display"
-	"fence/internal/lazyregexp"
 )
 
 // joiner, placed between ^, _ or \it and the brace, turns markup into plain text. It has no glyph.
@@ -41,9 +40,6 @@ const (
 	subLift     = -0.16
 )
 
-// script matches markup.
-var script = lazyregexp.New(`(?:[\^_]|\\it)\{([^}]*)\}`)
-
 // pieces splits a line at its markup.
 func pieces(s string) (out []piece) {
 	add := func(p piece) {
@@ -53,7 +49,7 @@ func pieces(s string) (out []piece) {
 	}
 	done := 0
 	if strings.Contains(s, "{") { // few texts have any, and all are measured often
-		for _, at := range script.FindAllStringSubmatchIndex(s, -1) {
+		for _, at := range display.Markup.FindAllStringSubmatchIndex(s, -1) {
 			add(piece{text: strings.ReplaceAll(s[done:at[0]], string(joiner), ""), scale: 1})
 			switch inner := s[at[2]:at[3]]; s[at[0]] {
 			case '^':
@@ -70,19 +66,12 @@ func pieces(s string) (out []piece) {
 	return out
 }
 
-// PlainText removes markup: x^{2} becomes x^2, and v_{max} becomes v_max.
+// PlainText removes markup, and undoes Literal.
 func PlainText(s string) string {
-	var b strings.Builder
-	for _, p := range pieces(s) {
-		switch {
-		case p.lift > 0:
-			b.WriteByte('^')
-		case p.lift < 0:
-			b.WriteByte('_')
-		}
-		b.WriteString(p.text)
+	if strings.Contains(s, "{") {
+		s = display.WithoutMarkup(s)
 	}
-	return b.String()
+	return strings.ReplaceAll(s, string(joiner), "")
 }
 
 func (p piece) font(f font.Font) font.Font {

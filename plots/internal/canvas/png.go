@@ -40,11 +40,17 @@ func (e *PNG) Open(p *Renderer, width, height vg.Length) (vg.Canvas, error) {
 		return nil, errOp.Errorf("%d dpi at %.3g × %.3g in: need at least 20 dpi and at most %d pixels in total",
 			e.DPI, inchesWide, inchesHigh, mostPixels)
 	}
-	c := blankCanvas(width, height, e.DPI, p.Background)
+	background := p.Background
+	if p.Transparent {
+		background = color.NRGBA{}
+	} else if p.Grey {
+		background = greyOf(background)
+	}
+	c := blankCanvas(width, height, e.DPI, background)
 	e.image = c.Image().(*image.RGBA)
 	p.Pixel = vg.Inch / vg.Length(e.DPI)
-	e.opaque = p.Background.A == 0xff
-	if e.opaque {
+	e.opaque = background.A == 0xff
+	if e.opaque && !p.Grey { // a Raster would bypass InGrey
 		p.Raster = &Raster{e.image, e.DPI}
 	}
 	if e.StampText {

@@ -23,6 +23,8 @@ type Renderer struct {
 	Raster *Raster
 	// Opaque is set if the format has no transparency.
 	Opaque bool
+	// Grey and Transparent are the settings of the figure.
+	Grey, Transparent bool
 	// Cramped is set to true if the data area of a chart is too small to read. It may be nil.
 	Cramped *bool
 	// FrameOnly is set if the drawing only looks for overlapping texts. A chart may then leave out its marks, and the

@@ -23,7 +23,16 @@ const (
 	Times    // a cross
 	Caret    // a filled triangle that points down
 	TickMark // an upright stroke
+	NoShape  // for a line without markers
 )
+
+// WithMarker returns the style for points that no line joins. Without a marker they would be invisible.
+func WithMarker(s Style) Style {
+	if s.Shape == NoShape {
+		s.Shape = Disc
+	}
+	return s
+}
 
 // corners are the outlines of the shapes that are polygons, for a radius of 1.
 var corners = [...][]vg.Point{
@@ -47,6 +56,9 @@ func Circle(radius float64, n int) []vg.Point {
 
 // DrawShape draws a marker centred on a point. The width is the line width of open shapes.
 func DrawShape(s Shape, c vg.Canvas, at vg.Point, radius, width vg.Length, col color.Color) {
+	if s == NoShape {
+		return
+	}
 	if IsStroked(s) {
 		StrokeShape(s, c, at, radius, width, col)
 		return

@@ -1,6 +1,7 @@
 package canvas
 
 import (
+	"cmp"
 	"image/color"
 	"math"
 
@@ -35,6 +36,7 @@ type Style = struct {
 	Dash        []vg.Length
 	Shape       Shape
 	Hatch       Hatch
+	Width       vg.Length
 }
 
 // Roles holds the styles that have the same meaning in every diagram.
@@ -43,8 +45,9 @@ type Roles = struct {
 	Message, Lost, Section, Leader, Crashed, Other                                        Style
 }
 
-// LineStyle returns the line of a style. Its dashes scale with the width.
+// LineStyle returns the line of a style, given its default width. Its dashes scale with the width.
 func LineStyle(s Style, width vg.Length) draw.LineStyle {
+	width = cmp.Or(s.Width, width)
 	dashes := sliceutil.Map(s.Dash, func(d vg.Length) vg.Length { return d * width })
 	return draw.LineStyle{Color: s.Color, Width: width, Dashes: dashes}
 }

@@ -27,7 +27,7 @@ type Chart struct {
 	// Marks adds the marks of one facet to a plot whose axes are already set up. It adds the legend entries of all
 	// facets, because they share one legend.
 	Marks func(pl *Plot)
-	// Series names the series that differ by colour. Panels use it to give a name the same colour everywhere.
+	// Series holds the keys of the series that differ by colour. Panels give a key the same colour everywhere.
 	Series []string
 	// DataName is the legend entry of a single series, which otherwise has none.
 	DataName string

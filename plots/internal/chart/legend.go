@@ -100,7 +100,7 @@ func LineThumb(s canvas.Style, marked bool) Thumb {
 // MarkThumb draws a marker.
 func MarkThumb(s canvas.Style) Thumb {
 	return func(p *canvas.Renderer, c vg.Canvas, r vg.Rectangle) {
-		canvas.DrawShape(s.Shape, c, canvas.Toward(r.Min, r.Max, 0.5), p.Mark, p.Line, s.Color)
+		canvas.DrawShape(canvas.WithMarker(s).Shape, c, canvas.Toward(r.Min, r.Max, 0.5), p.Mark, p.Line, s.Color)
 	}
 }
 
@@ -222,10 +222,18 @@ func (l Legend) DrawRows(p *canvas.Renderer, c draw.Canvas) {
 	}
 }
 
-// equal reports whether two legends have the same texts and styles.
+// equal reports whether two legends have the same texts and styles, in any order.
 func (l Legend) equal(other Legend) bool {
-	return slices.EqualFunc(l, other, func(a, b Entry) bool {
-		return a.Text == b.Text && a.kind == b.kind && a.style.Color == b.style.Color &&
-			a.style.Shape == b.style.Shape && slices.Equal(a.style.Dash, b.style.Dash)
-	})
+	for _, e := range slices.Concat(l, other) {
+		if !slices.ContainsFunc(l, e.equal) || !slices.ContainsFunc(other, e.equal) {
+			return false
+		}
+	}
+	return true
+}
+
+func (e Entry) equal(other Entry) bool {
+	a, b := e.style, other.style
+	return e.Text == other.Text && e.kind == other.kind &&
+		a.Color == b.Color && a.Shape == b.Shape && a.Width == b.Width && slices.Equal(a.Dash, b.Dash)
 }

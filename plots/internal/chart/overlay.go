@@ -68,6 +68,7 @@ func (c *Chart) cover(f *plotter.Function) {
 type layer struct {
 	name  string
 	marks func(*Plot)
+	below []string // the keys of the series below it
 }
 
 // AddLayer draws the marks of another chart on top, and extends the axes to show them.
@@ -83,8 +84,8 @@ func (c *Chart) AddLayer(name string, top *Chart) error {
 	}
 	c.X.Share(top.X)
 	c.Y.Share(top.Y)
+	c.layers = append(slices.Clip(c.layers), layer{name, top.Marks, c.Series})
 	c.Series = sliceutil.Distinct(slices.Concat(c.Series, top.Series))
-	c.layers = append(slices.Clip(c.layers), layer{name, top.Marks})
 	return nil
 }
 
@@ -117,7 +118,7 @@ func (pl *Plot) addLayers() {
 
 // LayerStyle returns the style of a series in the layer that is being added. Its colour stays, so that it matches the
 // same series below, unless it is the layer's only series.
-func (pl *Plot) LayerStyle(s canvas.Style, only bool) canvas.Style {
+func (pl *Plot) LayerStyle(s canvas.Style, index int, only bool) canvas.Style {
 	if pl.layer == 0 {
 		if pl.chart.layers != nil { // dashes are left to the layers
 			s.Dash = nil
@@ -126,11 +127,20 @@ func (pl *Plot) LayerStyle(s canvas.Style, only bool) canvas.Style {
 	}
 	shapes := []canvas.Shape{canvas.Ring, canvas.Box, canvas.Times, canvas.Plus}
 	s.Shape = shapes[(pl.layer-1)%len(shapes)]
+	if pl.P.Grey { // no colour distinguishes the series of the layer
+		s.Shape = shapes[(pl.layer-1+index*len(pl.chart.layers))%len(shapes)]
+	}
 	s.Dash = overlayDashes[(len(pl.chart.overlays)+pl.layer-1)%len(overlayDashes)]
 	if only {
 		s.Color = pl.P.Ink
 	}
 	return s
+}
+
+// RepeatsInLayer reports whether a layer is being added, and a series below it may have the same key. The only series
+// of a layer may repeat any.
+func (pl *Plot) RepeatsInLayer(key string, only bool) bool {
+	return pl.layer > 0 && (only || slices.Contains(pl.chart.layers[pl.layer-1].below, key))
 }
 
 // lineName returns the name of a series, followed by that of its layer.

@@ -1,0 +1,87 @@
+package rowinfo
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"fence/fencekit/frame"
+	"fence/internal/arith"
+	"fence/internal/colname"
+	"fence/internal/input/duration"
+)
+
+// ColumnKey identifies a column across tables. It returns "lease" for lease_ms, lease_s and "Lease (s)".
+func ColumnKey(name string) string {
+	if words, unit := colname.Split(name); UnitOfTime(unit) != 0 {
+		name = words
+	}
+	name = strings.ReplaceAll(strings.ReplaceAll(name, "-", "_"), " ", "_")
+	if bare, unit := colname.CutUnit(name); UnitOfTime(unit) != 0 {
+		name = bare
+	}
+	if len(name) <= 2 { // the case of a symbol matters
+		return name
+	}
+	return strings.ToLower(name)
+}
+
+// ValueKeys identifies the value in each row across tables. A duration is written as by [time.Duration.String],
+// whatever the column's type and unit. Different cells of one column get different keys, and no key is empty.
+func ValueKeys(c frame.Column) []string {
+	_, inHeading := colname.Split(c.Name)
+	unit := cmp.Or(TimeIn(c), UnitOfTime(inHeading))
+	keys := make([]string, c.Len())
+	keyOf, isTaken := map[string]string{}, map[string]bool{}
+	for row := range keys {
+		text := c.Text(row)
+		if keyOf[text] == "" {
+			key := valueKey(text, c.Kind(), unit)
+			if isTaken[key] {
+				key = strconv.Quote(text)
+			}
+			keyOf[text], isTaken[key] = key, true
+		}
+		keys[row] = keyOf[text]
+	}
+	return keys
+}
+
+func valueKey(text string, kind frame.Kind, unit time.Duration) string {
+	x, err := strconv.ParseFloat(text, 64)
+	switch {
+	case err != nil:
+		if d, err := duration.Parse(text); err == nil {
+			return d.String()
+		}
+	case unit != 0 && math.Abs(x*float64(unit)) < 1e18:
+		return time.Duration(math.Round(x * float64(unit))).String()
+	case kind == frame.Float:
+		return strconv.FormatFloat(arith.Round(x, 12), 'f', -1, 64)
+	}
+	return cmp.Or(text, "(empty)")
+}
+
+// CombinedKeys is like ColumnKey and ValueKeys for several columns together. Each key has one line for each column,
+// and does not depend on the order of the columns. It ignores a column that f lacks.
+func CombinedKeys(f frame.Frame, columns ...string) (column string, values []string) {
+	columns = slices.Clone(columns)
+	slices.SortFunc(columns, func(a, b string) int { return cmp.Compare(ColumnKey(a), ColumnKey(b)) })
+	values = make([]string, f.Rows())
+	separator := ""
+	for _, name := range columns {
+		c, err := f.Column(name)
+		if err != nil {
+			continue
+		}
+		column += separator + ColumnKey(name)
+		for row, key := range ValueKeys(c) {
+			values[row] += separator + key
+		}
+		separator = "\n"
+	}
+	return column, values
+}
