@@ -20,7 +20,7 @@ func (t Table) Bars(x, y string) Figure {
 	f := t.xy(x, y)
 	f.kind, f.chart = "bars", barChart
 	f.can = hasAxes | hasSeries | hasFacets | hasIntervals | hasNumbers | canStack
-	return f
+	return f.styled()
 }
 
 // Stacked puts the bars of each group on top of one another. Stacked bars have no whiskers.
@@ -53,5 +53,6 @@ func bars(f Figure) (*plots.Figure, error) {
 	}
 	return plots.Bars{
 		X: x, Y: y, By: by, Names: f.names, Facets: f.facets, Stacked: f.stacked, HideNumbers: f.hidesNumbers(),
+		Styles: f.chartStyles(),
 	}.Figure(f.captioned(t, by...))
 }

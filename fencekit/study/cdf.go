@@ -66,7 +66,7 @@ func distribution(f Figure) (*plots.Figure, error) {
 	}
 	t = t.withoutUndefined(column, slices.Concat(by, f.facetColumns()))
 	chart := plots.ECDF{Column: column, Names: f.names, Facets: f.facets, Tail: f.tail, Quantiles: []float64{}}
-	chart.LogX = f.finish.X.Log
+	chart.LogX, chart.Styles = f.finish.X.Log, f.chartStyles()
 	if len(by) > 0 {
 		chart.By, chart.AndBy = by[0], by[1:]
 	}

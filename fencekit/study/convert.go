@@ -54,10 +54,14 @@ func (t Table) converting(words ...string) Table {
 	return t
 }
 
-// converted converts a duration column and its limits to a unit, and renames them. Related columns such as NAME_count
-// are renamed too.
+// converted converts a duration column and its limits to a unit, and renames them.
 func (t Table) converted(c frame.Column, name, unit string) Table {
 	from, to := float64(rowinfo.TimeIn(c)), float64(rowinfo.UnitOfTime(unit))
+	return t.scaled(c, name, unit, func(x float64) float64 { return x * from / to })
+}
+
+// scaled is like converted, for any unit. It also renames related columns such as NAME_count.
+func (t Table) scaled(c frame.Column, name, unit string, scale func(float64) float64) Table {
 	for _, suffix := range []string{"", "_low", "_high", "_trials", "_count", "_missing", "_basis"} {
 		old, err := t.f.Column(c.Name + suffix)
 		if err != nil {
@@ -65,11 +69,11 @@ func (t Table) converted(c frame.Column, name, unit string) Table {
 		}
 		t.f = nb.Must(t.f.Rename(old.Name, name+suffix))
 		if suffix == "" || suffix == "_low" || suffix == "_high" {
-			values := sliceutil.Map(rowinfo.Numbers(old), func(x float64) float64 { return x * from / to })
+			values := sliceutil.Map(rowinfo.Numbers(old), scale)
 			label := colname.Join(rowinfo.LabelOf(old).Words, unit)
 			old.Name, old.Meta.Unit = name+suffix, unit
 			t = t.replacing(old, frame.Floats(old.Name, values).WithMeta(old.Meta).WithLabel(label))
-			t = t.withScaledBounds(old.Name, from/to)
+			t = t.withScaledBounds(old.Name, scale(1))
 		}
 	}
 	if i := slices.Index(t.parameters, c.Name); i >= 0 {

@@ -14,10 +14,10 @@ import (
 )
 
 // captioned returns the rows of a chart for package plots, which writes the caption from their notes. They have only
-// the caveats of the cells in view. series are the columns whose values [Figure.Names] replaces.
+// the caveats of the cells in view. series are the columns that select the colours.
 func (f Figure) captioned(t Table, series ...string) frame.Frame {
 	t.f = f.withoutObviousNotes(t, series)
-	facts := evidence.Facts(f.inView(t.withNames(series, f.names)).caveats(f.drawnColumns()...))
+	facts := evidence.Facts(f.inView(t).withValueNames().caveats(f.drawnColumns()...))
 	differences := t.hiddenDifferences()
 	t.f = evidence.WithoutCaveats(t.f)
 	if differences != "" {
@@ -59,17 +59,6 @@ func (f Figure) inView(t Table) Table {
 	isShown := func(v float64) bool { return !(v < x.From || v > x.To) } // a limit may be NaN
 	t.f = nb.Must(t.f.Mask(sliceutil.Map(rowinfo.Numbers(t.column(f.x.column.Name)), isShown)))
 	return t
-}
-
-// withNames replaces the values of the first of some columns by the names of their combinations, in legend order.
-func (t Table) withNames(series, names []string) Table {
-	keys := sliceutil.Map(sliceutil.UpTo(t.f.Rows()), func(row int) string { return t.describe(series, row) })
-	order := sliceutil.Distinct(keys)
-	if len(series) == 0 || len(order) != len(names) {
-		return t
-	}
-	nameOf := func(key string) string { return names[slices.Index(order, key)] }
-	return t.replacing(t.column(series[0]), frame.ColumnOf(series[0], keys, nameOf))
 }
 
 // withLayers returns the figure and its overlays.

@@ -92,7 +92,7 @@ func TestFiguresThatCannotBeBuilt(t *testing.T) {
 		noMistake: {band, band.Points(), stacked.Intervals("none"), d.Bars("x", "y").Intervals("whiskers"),
 			seven.Plot("x", "y"), seven.Bars("x", "y"), seven.CDF("y").By("n"), eight.Plot("x", "y").Facet("n")},
 		"cannot be combined": {band.Facet("disk"), band.Along("x"), band.Steps(), band.LabelPoints(),
-			band.Names("a", "b"), band.Intervals("none")},
+			band.Names("a", "b", "c"), band.Intervals("none")},
 		"only one column":      {band.By("disk", "aborted")},
 		"cannot have whiskers": {stacked.Intervals("whiskers")},
 		"too many curves":      {eight.Plot("x", "y"), eight.CDF("y").By("n"), eight.CDF("y").By("x", "n")},

@@ -6,10 +6,13 @@ import (
 	"encoding/gob"
 	"errors"
 	"io"
+	"maps"
+	"slices"
 	"strings"
 
 	"fence/fencekit/frame"
 	"fence/internal/evidence"
+	"fence/plots"
 )
 
 // GobEncode implements [gob.GobEncoder], so that a table can be stored in GoNB's cache.
@@ -17,7 +20,7 @@ func (t Table) GobEncode() ([]byte, error) {
 	var b bytes.Buffer
 	out := gob.NewEncoder(&b)
 	extras := storedExtras{PlusMinus: t.plusMinus}
-	extras.Look.Selected, extras.Look.Postures = t.look.Selected, t.look.Postures
+	extras.Look.Selected, extras.Look.Styles = t.look.Selected, t.look.Styles
 	extras.Look.Across, extras.Look.Raw = t.look.Across, t.look.Raw
 	if t.unfiltered.Rows() > 0 {
 		extras.Unfiltered = &t.unfiltered
@@ -40,8 +43,12 @@ func (t *Table) GobDecode(data []byte) error {
 		return err
 	}
 	t.plusMinus = extras.PlusMinus
-	t.look = look{Selected: extras.Look.Selected, Postures: extras.Look.Postures, Across: extras.Look.Across,
+	t.look = look{Selected: extras.Look.Selected, Styles: extras.Look.Styles, Across: extras.Look.Across,
 		Raw: extras.Look.Raw}
+	for _, name := range slices.Sorted(maps.Keys(extras.Look.Postures)) {
+		relabelled := plots.ValueStyle{Column: "posture", Value: name, Key: extras.Look.Postures[name]}
+		t.look.Styles.Values = append(t.look.Styles.Values, relabelled)
+	}
 	t.source, t.family = nil, nil
 	t.unfiltered = *cmp.Or(extras.Unfiltered, new(frame.Frame))
 	horizon := extras.Look.Horizon
@@ -72,9 +79,11 @@ type storedExtras struct {
 	Source     *storedSource // nil unless the table is a sweep of the lease model
 	Look       struct {
 		Selected []string
-		Postures map[string]string
+		Styles   styles
 		Across   string
 		Raw      bool
+
+		Postures map[string]string // the original names of relabelled postures, up to 0.7.0
 
 		Summary, Horizon string   // only versions up to 0.5.0 set them
 		Notes            []string // likewise

@@ -18,7 +18,7 @@ func (t Table) Heatmap(x, y, value string) Figure {
 	return Figure{
 		kind: "a heat map", can: hasAxes | hasColors | hasFacets | hasNumbers | hasContours, chart: heatmapChart,
 		t: t, x: t.axis(x), y: t.axis(y), colors: t.numeric(value),
-	}
+	}.styled()
 }
 
 // Contour draws a labelled line on a heat map where its value equals each of the levels. The lines are interpolated
@@ -39,7 +39,7 @@ func heatmap(f Figure) (*plots.Figure, error) {
 	chart := plots.Heatmap{
 		X: f.x.column.Name, Y: f.y.column.Name, Value: f.colors.column.Name,
 		Log: f.finish.Color.Log, Contours: f.contours, HideNumbers: f.hidesNumbers(),
-		NumbersUnderContours: f.numbers != nil,
+		NumbersUnderContours: f.numbers != nil, Styles: f.chartStyles(),
 	}
 	t, facets := f.heatmapFacets()
 	chart.Facets = facets

@@ -21,7 +21,7 @@ func (s *search) result(answer func(rows []int) leastAnswer) Table {
 	combinations := s.combinations()
 	answers := sliceutil.Map(combinations, answer)
 	t := s.t
-	t.look = look{Postures: t.look.Postures}
+	t.look = look{Styles: t.look.Styles}
 	t.f = s.withNotes(s.frame(answers), answers, combinations)
 	return t.withParameters(s.others)
 }

@@ -34,7 +34,7 @@ func (t Table) Plot(x, y string) Figure {
 		unixTimes = t.column(x)
 		t = t.withColumn(stamps)
 	}
-	f := t.xy(x, y)
+	f := t.xy(x, y).styled()
 	f.unixTimes = unixTimes
 	f.kind, f.chart = "a plot", curveChart
 	f.can = hasAxes | hasSeries | hasFacets | hasIntervals | hasPoints
@@ -90,7 +90,8 @@ func curves(f Figure) (*plots.Figure, error) {
 	if order.remark != "" && !f.points {
 		t = t.noting(order.remark)
 	}
-	chart := plots.Curves{X: x, Y: y, Along: along, Names: f.names, Facets: f.facets, Steps: f.steps}
+	chart := plots.Curves{X: x, Y: y, Along: along, Names: f.names, Facets: f.facets, Steps: f.steps,
+		Styles: f.chartStyles()}
 	chart.LogX, chart.LogY = f.finish.X.Log, f.finish.Y.Log
 	if len(by) > 0 {
 		chart.By, chart.AndBy = by[0], by[1:]

@@ -22,15 +22,6 @@ func (f Figure) By(columns ...string) Figure {
 	return f.with("By", hasSeries, func(f *Figure) { f.by = f.t.names(columns) })
 }
 
-// Names replaces the legend labels of the colours, in legend order. On [Table.Lanes] it renames lanes, as in
-// Names("P1=billing", "S=orders").
-func (f Figure) Names(names ...string) Figure {
-	if charts := f.charts(); len(charts) > 0 && charts[0].isLanes() {
-		return f.with("Names", hasAxes, func(f *Figure) { f.finish.Y.Ticks = f.y.laneTicks(names) })
-	}
-	return f.with("Names", hasSeries, func(f *Figure) { f.names = names })
-}
-
 // Facet divides the figure into a grid of panels: a column for each value of the first table column and, if a second is
 // given, a row for each of its values. The panels share their scales, and have one legend and one label per axis.
 //
@@ -152,11 +143,7 @@ func (t Table) numeric(word string) axis {
 // xy returns a figure of y against x, with its legend inside.
 func (t Table) xy(x, y string) Figure {
 	t = t.asking(x, y)
-	f := Figure{t: t, x: t.axis(x), y: t.numeric(y), finish: plots.Finish{Legend: plots.Inside}}
-	if named(f.x.column) { // a missing name has no position
-		f.x = t.present(f.x.column.Name, nil).axis(x)
-	}
-	return f
+	return Figure{t: t, x: t.axis(x), y: t.numeric(y), finish: plots.Finish{Legend: plots.Inside}}
 }
 
 // present leaves out the rows in which a column has no value. The caption says how many there were, and in which
@@ -175,22 +162,6 @@ func (t Table) present(name string, by []string) Table {
 		remark += " (" + strings.Join(sliceutil.Distinct(series), "; ") + ")"
 	}
 	return t.noting(remark)
-}
-
-// coloredLike gives a figure of a single posture the colour that another panel gives to that posture. Otherwise it
-// would take the first colour, which there means another posture.
-func (f Figure) coloredLike(panels []Figure) Figure {
-	postures := func(p Figure) int {
-		if p.can&hasSeries == 0 || !p.t.has("posture") {
-			return 0
-		}
-		return p.t.combinations("posture")
-	}
-	several := slices.ContainsFunc(panels, func(p Figure) bool { return postures(p) > 1 })
-	if several && postures(f) == 1 && f.by == nil && f.names == nil && f.unassigned(f.x.column.Name, f.along) == nil {
-		f.by = []string{"posture"}
-	}
-	return f
 }
 
 // describe names the values that some columns have in a row.

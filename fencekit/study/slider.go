@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/display"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
@@ -116,7 +117,19 @@ type setting map[string]string
 type sliderColumn struct {
 	name    string
 	columns []frame.Column
-	values  []string // as they are typed: numbers in ascending order, names in order of first appearance
+	values  []string          // as they are typed: numbers in ascending order, names in order of first appearance
+	names   map[string]string // see styles.namesIn
+}
+
+// sliderColumn returns the slider of a column, without its values.
+func (t Table) sliderColumn(name string) sliderColumn {
+	return sliderColumn{name: name, names: t.look.Styles.namesIn(rowinfo.ColumnKey(name))}
+}
+
+// nameOf returns what the slider calls one of its values.
+func (s sliderColumn) nameOf(value string) string {
+	key := rowinfo.ValueKeys(frame.Strings(s.name, []string{value}))[0]
+	return cmp.Or(display.WithoutMarkup(s.names[key]), value)
 }
 
 func (s sliderColumn) label() string { return sweepspec.Bare(s.name) }
@@ -162,7 +175,7 @@ func (f Figure) allSliders() (all []sliderColumn) {
 			}
 			i := slices.IndexFunc(all, func(s sliderColumn) bool { return s.name == name })
 			if i < 0 {
-				i, all = len(all), append(all, sliderColumn{name: name})
+				i, all = len(all), append(all, chart.t.sliderColumn(name))
 			}
 			all[i].columns = append(all[i].columns, chart.t.column(name))
 		}

@@ -41,11 +41,12 @@ func named(c frame.Column) bool { return c.Kind() == frame.String || c.Kind() ==
 
 // axis is the column on an axis of a figure, and how it is labelled.
 type axis struct {
-	column  frame.Column
-	label   string        // the user's
-	own     rowinfo.Label // the column's
-	wrapped bool          // the chart already has a label and a unit
-	isClock bool          // the column holds timestamps, which are drawn at their times
+	column    frame.Column
+	label     string        // the user's
+	own       rowinfo.Label // the column's
+	wrapped   bool          // the chart already has a label and a unit
+	isClock   bool          // the column holds timestamps, which are drawn at their times
+	hasMarkup bool          // own is the name from Style, which is drawn as it was typed
 }
 
 func (a axis) hasNames() bool { return named(a.column) && !a.isClock }
@@ -66,12 +67,17 @@ func (a axis) position(method string, value any) float64 {
 	return at
 }
 
-func (t Table) axis(word string) axis {
-	c := t.column(word)
+// checkComparable fails if the rows of a column cannot be compared.
+func (t Table) checkComparable(c frame.Column) {
 	if t.isUnequalSum(c) {
 		fail("%s is a sum over the trials, and the rows differ in their number of trials; use %s", c.Name,
 			insteadOfSum(c.Name))
 	}
+}
+
+func (t Table) axis(word string) axis {
+	c := t.column(word)
+	t.checkComparable(c)
 	a := axisOf(c)
 	a.own = a.own.Over(t.f)
 	return a
@@ -106,6 +112,8 @@ var endsInUnit = lazyregexp.New(`[(\[]([^()\[\]]*)[)\]]$`)
 // gets the unit appended otherwise.
 func (a axis) labelled() (label string, per float64) {
 	switch m := endsInUnit.FindStringSubmatch(a.label); {
+	case a.label == "" && a.hasMarkup:
+		return a.own.String(), a.own.Per
 	case a.label == "":
 		return literal(a.own.Title()), a.own.Per
 	case rowinfo.TimeIn(a.column) == 0:

@@ -60,7 +60,7 @@ func (t *Table) FittedLaTeX() (latex, advice string, err error) {
 			return "", "", err
 		}
 	}
-	return b.String(), advice, nil
+	return t.markupIn(latexMarkup, display.LaTeX)(b.String()), advice, nil
 }
 
 // flushBefore returns a page break if one is needed before the float with the given index, and otherwise "".
@@ -140,6 +140,7 @@ func (t *Table) WithoutConstants(movable func(column int) bool) *Table {
 		if !movable(i) || slices.ContainsFunc(t.Rows, func(row []string) bool { return row[i] != first }) {
 			kept = append(kept, i)
 		} else {
+			first, _ = t.cutBold(i, first)
 			constants = append(constants, name+" "+first)
 		}
 	}
@@ -231,7 +232,7 @@ func (t *Table) writeFloat(b *strings.Builder, environment string, continued boo
 	if err := t.writeTabular(&out); err != nil {
 		return err
 	}
-	packages, tabular, _ := strings.Cut(out.String(), "\n")
+	packages, tabular, _ := strings.Cut(t.withBoldCells(out.String()), "\n")
 	// The padding outside the first and the last column would waste space.
 	begin, body, _ := strings.Cut(tabular, "}\n")
 	body = strings.Replace(body, "\\toprule\n", "\\toprule\n"+t.spanRow(), 1)

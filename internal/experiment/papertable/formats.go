@@ -57,8 +57,12 @@ func (t *Table) IsWide() bool { return len(t.textBlocks()) > 1 }
 
 // Text returns the table as aligned text, followed by its caption. Columns that do not fit continue below.
 func (t *Table) Text() string {
+	plain := t.markupIn(textMarkup, display.Line)
+	t = new(*t)
+	t.Head = sliceutil.Map(t.Head, plain)
+	t.Rows = sliceutil.Map(t.Rows, func(row []string) []string { return sliceutil.Map(row, plain) })
 	text := strings.Join(sliceutil.Map(t.textBlocks(), (*Table).aligned), "\n")
-	for line := range strings.Lines(t.Caption) {
+	for line := range strings.Lines(plain(t.Caption)) {
 		text += display.Hang(TextWidth, "", strings.TrimSpace(line))
 	}
 	return text
@@ -121,12 +125,20 @@ func (t *Table) Markdown() string {
 		return ":---"
 	}))
 	for _, row := range t.Rows {
-		write(sliceutil.Map(row, display.Markdown))
+		cells := make([]string, len(row))
+		for i := range row {
+			cell, isBold := t.cutBold(i, row[i])
+			cells[i] = display.Markdown(cell)
+			if isBold {
+				cells[i] = boldMark + cells[i] + boldMark
+			}
+		}
+		write(cells)
 	}
 	if t.Caption != "" {
 		b.WriteString("\n" + display.Paragraphs(t.Caption) + "\n")
 	}
-	return b.String()
+	return t.markupIn(htmlMarkup, display.Markdown)(b.String())
 }
 
 // HTML returns a table of [FromFrame] as a fragment of a page. Column names and details are folded below the
@@ -154,6 +166,9 @@ func (t *Table) HTML(details ...string) string {
 			if t.Right[i] { // a number may break only before its interval
 				cell = strings.Replace(strings.ReplaceAll(cell, " ", "&nbsp;"), "&nbsp;[", " [", 1)
 			}
+			if text, isBold := t.cutBold(i, cell); isBold {
+				cell = "<b>" + text + "</b>"
+			}
 			fmt.Fprintf(&b, "<td %s>%s</td>", style(i), cell)
 		}
 		b.WriteString("</tr>\n")
@@ -165,5 +180,5 @@ func (t *Table) HTML(details ...string) string {
 			fmt.Fprintf(&b, "<li>%s</li>\n", escape(text))
 		}
 	}
-	return b.String() + "</ul>\n</details>\n"
+	return t.markupIn(htmlMarkup, escape)(b.String()) + "</ul>\n</details>\n"
 }

@@ -22,15 +22,24 @@ type Options struct {
 	Columns    []string // the other columns to show
 	Across     string   // the parameter that the caller will pass to [Table.Across], if any
 	PlusMinus  bool     // write symmetric intervals as "value ± half-width"
+
+	Styles map[string]Style // by column
+	Rows   []int            // the rows to show; nil means all. Bold cells are the best of all rows.
 }
 
 // FromFrame converts a frame to a table with headings in words and rounded numbers. The columns NAME_low and NAME_high
 // become the interval in the column NAME. The caption is the frame's, followed by an explanation of the intervals.
 func FromFrame(f frame.Frame, o Options) *Table {
-	b := &builder{f: f, o: o, columns: map[string]frame.Column{}}
-	for _, name := range f.Columns() {
-		b.columns[name] = frame.Must(f.Column(name))
+	b := newBuilder(f, o)
+	bold, boldNote := b.findBold()
+	if o.Rows != nil {
+		f = frame.Must(f.Take(o.Rows...))
+		b = newBuilder(f, o)
+		for name, all := range bold {
+			bold[name] = sliceutil.Map(o.Rows, func(row int) bool { return all[row] })
+		}
 	}
+	b.bold = bold
 	names := sliceutil.Distinct(slices.Concat(o.Parameters, sliceutil.Map(o.Columns, b.measureOf)))
 	t := &Table{Labels: len(o.Parameters), Rows: make([][]string, f.Rows())}
 	if t.Labels == 0 && len(names) > 0 && !isNumeric(b.columns[names[0]]) {
@@ -44,7 +53,7 @@ func FromFrame(f frame.Frame, o Options) *Table {
 			b.addCandidates(t, c)
 		}
 	}
-	t.Caption = textutil.Paragraph(f.Caption(), b.note(), b.candidates)
+	t.Caption = textutil.Paragraph(f.Caption(), b.note(), b.candidates, boldNote)
 	return t
 }
 
@@ -53,12 +62,21 @@ type builder struct {
 	f       frame.Frame
 	o       Options
 	columns map[string]frame.Column
+	bold    map[string][]bool // by column and row
 
 	intervals []intervalKind // of the columns that show any
 	// Whether any cell has that form.
 	brackets, plusMinus, upperLimits, lowerLimits, openEnds, deviations bool
 
 	candidates string // explains the values that a search did not rule out
+}
+
+func newBuilder(f frame.Frame, o Options) *builder {
+	b := &builder{f: f, o: o, columns: map[string]frame.Column{}}
+	for _, name := range f.Columns() {
+		b.columns[name] = frame.Must(f.Column(name))
+	}
+	return b
 }
 
 // An intervalKind says what the limits in the column with a heading are.
@@ -128,8 +146,9 @@ func (b *builder) addCandidates(t *Table, found frame.Column) {
 func (b *builder) add(t *Table, c frame.Column) {
 	label := b.label(c)
 	cells := b.cells(c, label)
-	if b.isSetting(c) && rowinfo.TimeIn(c) != 0 {
-		label.Unit = "" // the cells have it
+	areNames := b.o.Styles[c.Name].rename(c, cells)
+	if areNames || b.isSetting(c) && rowinfo.TimeIn(c) != 0 {
+		label.Unit = "" // the cells have it, or need none
 	}
 	if _, measure := rowinfo.CutStatistic(label.Words); measure != "" && b.deviationOf(c.Name) != "" {
 		label.Words = measure
@@ -142,12 +161,15 @@ func (b *builder) add(t *Table, c frame.Column) {
 	t.Head = append(t.Head, head)
 	t.Names = append(t.Names, c.Name)
 	t.Meanings = append(t.Meanings, c.Meta.Meaning)
-	t.Right = append(t.Right, isNumeric(c))
+	t.Right = append(t.Right, isNumeric(c) && !areNames)
 	reasons := rowinfo.Reasons(b.f, c.Name)
 	for row, isBaseline := range rowinfo.BaselineOf(b.f, c.Name).Rows {
 		// If a column has several baselines, only the notes of its cells name them.
 		if isBaseline || reasons[row] == rowinfo.NoValue && evidence.OfKind(c.Notes(row), evidence.Baseline) != nil {
 			cells[row] = "baseline"
+		}
+		if bold := b.bold[c.Name]; bold != nil && bold[row] {
+			cells[row] = boldMark + cells[row] + boldMark
 		}
 		t.Rows[row] = append(t.Rows[row], cells[row])
 	}
@@ -168,11 +190,14 @@ func (b *builder) numbers(name string, per float64) []float64 {
 // settingCells writes the values of a parameter. Where a search found none, it writes the verdict.
 func (b *builder) settingCells(c frame.Column, label rowinfo.Label) []string {
 	values := b.numbers(c.Name, label.Per)
-	cells := sliceutil.Map(values, plainFormat(values, b.isSetting(c), notationOf(values)))
+	cells := sliceutil.Map(values, b.format(c, values, b.isSetting(c), notationOf(values)))
+	_, chosen := colname.Split(c.Label())
+	// Results are compared with each other, so they share a unit.
+	hasOneUnit := c.Role().Kind == frame.RoleFound || b.o.Styles[c.Name].Decimals != nil || chosen == "s"
 	for row, reason := range rowinfo.Reasons(b.f, c.Name) {
 		switch {
-		case reason == "" && b.isSetting(c) && rowinfo.TimeIn(c) != 0 && c.Role().Kind == frame.RoleFound:
-			cells[row] += " " + label.Unit // results are compared with each other, so they share a unit
+		case reason == "" && b.isSetting(c) && rowinfo.TimeIn(c) != 0 && hasOneUnit:
+			cells[row] += " " + label.Unit
 		case reason == "" && b.isSetting(c) && rowinfo.TimeIn(c) != 0:
 			cells[row] = withUnit(values[row], label.Unit)
 		case reason != "" && reason != rowinfo.NoValue && c.Role().Kind == frame.RoleFound && !c.Role().Limit:
@@ -207,12 +232,12 @@ func (b *builder) cells(c frame.Column, label rowinfo.Label) []string {
 	case b.deviationOf(c.Name) != "":
 		return b.deviationCells(c, label)
 	case b.hasLimits(c.Name):
-		return b.intervalCells(c, label, c.Name, nil)
+		return b.intervalCells(c, label, c.Name)
 	case b.isTotal(c):
-		return b.intervalCells(c, label, c.Name+"_per_trial", b.numbers("trials", 1))
+		return b.intervalCells(c, label, c.Name+"_per_trial")
 	case isTime, c.Kind() == frame.Float:
 		values := b.numbers(c.Name, label.Per)
-		return sliceutil.Map(values, plainFormat(values, slices.Contains(b.o.Parameters, c.Name), notationOf(values)))
+		return sliceutil.Map(values, b.format(c, values, slices.Contains(b.o.Parameters, c.Name), notationOf(values)))
 	}
 	return sliceutil.Map(sliceutil.UpTo(c.Len()), func(row int) string {
 		text := c.Text(row)
@@ -242,6 +267,20 @@ const typedDigits = 4
 
 func isTyped(values []float64) bool {
 	return !slices.ContainsFunc(values, func(x float64) bool { return digitsIn(x) > typedDigits })
+}
+
+// format is like plainFormat, but uses the author's decimals. A parameter keeps any further decimals that it needs.
+func (b *builder) format(c frame.Column, values []float64, isParameter bool, n notation) func(float64) string {
+	chosen := b.o.Styles[c.Name].Decimals
+	if chosen == nil {
+		return plainFormat(values, isParameter, n)
+	}
+	return func(x float64) string {
+		if isParameter {
+			return estimate{x, x, x}.withDecimals(decimal, max(*chosen, digitsIn(x)-1-exponent(x)), false)
+		}
+		return estimate{x, x, x}.withDecimals(n, *chosen, false)
+	}
 }
 
 // plainFormat returns the format for a column without intervals. Parameters and typed numbers are exact. Others get
@@ -274,112 +313,4 @@ func plainFormat(values []float64, isParameter bool, n notation) func(float64) s
 		}
 		return fixed(x, decimals)
 	}
-}
-
-// intervalCells writes a column with the limits of the column measure. If trials is not nil, those are per trial and
-// the column is a total.
-func (b *builder) intervalCells(c frame.Column, label rowinfo.Label, measure string, trials []float64) []string {
-	values := b.numbers(c.Name, label.Per)
-	lows, highs := b.numbers(measure+"_low", label.Per), b.numbers(measure+"_high", label.Per)
-	n := decimal
-	if trials == nil {
-		size := func(row int) float64 { return estimate{values[row], lows[row], highs[row]}.size() }
-		n = notationOf(sliceutil.Map(sliceutil.UpTo(len(values)), size))
-	}
-	plain := plainFormat(values, false, n)
-	typed := c.Role().Level == 0 && isTyped(slices.Concat(values, lows, highs))
-	cells, shown := make([]string, len(values)), false
-	for row := range cells {
-		e := estimate{values[row], lows[row], highs[row]}
-		if trials != nil {
-			e.low *= trials[row]
-			e.high *= trials[row]
-		}
-		noEvent := rowinfo.SawNoEvent(c, e.value, e.low, e.high)
-		switch {
-		case noEvent && math.IsNaN(e.high):
-			cells[row] = rowinfo.NoneSeen
-			continue
-		case !e.hasInterval():
-			cells[row] = plain(e.value)
-			continue
-		case noEvent && e.high > 0 && isFinite(e.high), e.hasOnlyUpperLimit():
-			cells[row] = n.upperLimit(e.high)
-			b.upperLimits = true
-		case e.hasOnlyLowerLimit():
-			cells[row] = n.lowerLimit(e.low)
-			b.lowerLimits = true
-		case math.IsNaN(e.value):
-			cells[row] = "[" + n.significant(e.low, 2) + ", " + n.significant(e.high, 2) + "]"
-		case b.o.PlusMinus && e.isSymmetric() && trials != nil:
-			cells[row] = Whole(e.value) + " ± " + Whole(max(e.value-e.low, e.high-e.value))
-		case b.o.PlusMinus && e.isSymmetric():
-			cells[row] = e.plusMinus(n)
-		case trials != nil:
-			cells[row] = plain(e.value) + Limits(e.low, e.high, Whole)
-		case typed:
-			cells[row] = n.exact(e.value) + brackets(e.low, e.high, n.exact)
-		default:
-			cells[row] = e.inBrackets(n)
-			b.openEnds = b.openEnds || math.IsNaN(e.low) || math.IsNaN(e.high)
-		}
-		shown = true
-		b.brackets = b.brackets || strings.Contains(cells[row], "[")
-		b.plusMinus = b.plusMinus || strings.Contains(cells[row], "±")
-	}
-	if shown {
-		b.intervals = append(b.intervals, intervalKind{label.String(), b.meaningOfLimits(measure)})
-	}
-	return cells
-}
-
-// meaningOfLimits says what the limits of a column are. It calls them a confidence interval only if their role has a
-// level.
-func (b *builder) meaningOfLimits(measure string) string {
-	if level := b.columns[measure+"_low"].Role().Level; level > 0 {
-		return textutil.Percent(level) + " confidence intervals"
-	}
-	return plainLimits
-}
-
-const plainLimits = "lower and upper limits"
-
-// note explains the intervals that the table shows.
-func (b *builder) note() string {
-	meanings := sliceutil.Distinct(sliceutil.Map(b.intervals, func(k intervalKind) string { return k.meaning }))
-	explained := strings.Join(meanings, "")
-	if len(meanings) > 1 {
-		explained = strings.Join(sliceutil.Map(meanings, func(meaning string) string {
-			kinds := sliceutil.Where(b.intervals, func(k intervalKind) bool { return k.meaning == meaning })
-			headings := sliceutil.Map(kinds, func(k intervalKind) string { return k.heading })
-			return "for " + textutil.Join(headings, "and") + ", " + meaning
-		}), "; ")
-	}
-	oneSided := ""
-	if b.upperLimits {
-		oneSided += "; <: upper limit only"
-	}
-	if b.lowerLimits {
-		oneSided += "; >: lower limit only"
-	}
-	if b.openEnds {
-		oneSided += "; a dash is a limit that the sample does not give"
-	}
-	switch {
-	case b.deviations:
-		return "Cells with ± give the mean and the standard deviation"
-	case b.plusMinus && b.brackets:
-		return "After ±, or in brackets where they are asymmetric: " + explained + oneSided
-	case b.plusMinus:
-		return "After ±: " + explained + oneSided
-	case b.brackets:
-		return "In brackets: " + explained + oneSided
-	case b.upperLimits && b.lowerLimits:
-		return "After < and >: upper and lower limits of " + explained
-	case b.upperLimits:
-		return strings.TrimSuffix("After <: upper limits of "+explained, " of "+plainLimits)
-	case b.lowerLimits:
-		return strings.TrimSuffix("After >: lower limits of "+explained, " of "+plainLimits)
-	}
-	return ""
 }

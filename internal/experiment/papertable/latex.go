@@ -17,8 +17,9 @@ type Table struct {
 	Head            []string
 	Names, Meanings []string // of the columns in the frame; nil unless FromFrame made the table
 	Rows            [][]string
-	Right           []bool // by column: whether it holds numbers, which are right-aligned
-	Labels          int    // the number of leading columns that identify a row
+	Right           []bool   // by column: whether it holds numbers, which are right-aligned
+	Labels          int      // the number of leading columns that identify a row
+	Markup          []string // the names in it that are not plain text, but may have [display.Markup]
 
 	spans    []span // by column; nil unless Across has spread several measures
 	lowHeads bool   // columns widen so that no heading exceeds mostHeadLines
@@ -61,7 +62,7 @@ func (t *Table) typeset(column int) []string {
 		width = max(width, display.Width(word))
 	}
 	for _, row := range t.Rows {
-		cell := row[column]
+		cell, _ := t.cutBold(column, row[column])
 		for line := range strings.SplitSeq(cell, "\n") {
 			width = max(width, display.Width(line))
 		}

@@ -2,6 +2,7 @@ package papertable
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -67,9 +68,40 @@ func (e estimate) hasOnlyLowerLimit() bool {
 	return isFinite(e.low) && !isFinite(e.high) && (math.IsNaN(e.value) && e.low != 0 || math.IsInf(e.value, 1))
 }
 
-// inBrackets writes "value [low, high]" with the decimals that the interval supports.
+// uneven is the result of commonDecimals for a column whose cells each choose their own.
+const uneven = math.MinInt
+
+// commonDecimals returns the most decimals that a cell of a column needs. It returns uneven if no cell has an interval,
+// or if the values span two orders of magnitude.
+func commonDecimals(column []estimate, n notation, plusMinus, typed bool) int {
+	decimals, least, most := uneven, math.Inf(1), 0.0
+	for _, e := range column {
+		if e.value == 0 || !isFinite(e.value) {
+			continue
+		}
+		least, most = min(least, math.Abs(e.value)), max(most, math.Abs(e.value))
+		switch {
+		case plusMinus && e.hasInterval() && e.isSymmetric():
+			decimals = max(decimals, 1-exponent(max(e.value-e.low, e.high-e.value)))
+		case typed:
+			for _, x := range []float64{e.value, e.low, e.high} {
+				decimals = max(decimals, 0, digitsIn(x)-1-exponent(x))
+			}
+		case e.hasInterval():
+			decimals = max(decimals, rowinfo.Decimals(e.low, e.high), 1-exponent(e.value))
+		default:
+			decimals = max(decimals, min(digitsIn(e.value), 3)-1-exponent(e.value))
+		}
+	}
+	if n != decimal || most >= 100*least || !slices.ContainsFunc(column, estimate.hasInterval) {
+		return uneven
+	}
+	return decimals
+}
+
+// inBrackets writes "value [low, high]" with the decimals that the interval supports, or the column's if they are more.
 // The value keeps at least two significant digits, and no limit is rounded to 0.
-func (e estimate) inBrackets(n notation) string {
+func (e estimate) inBrackets(n notation, least int) string {
 	if e.low < 0 && e.high > 0 && math.Abs(e.value) < 1e-12*(e.high-e.low) { // the rounding error of a zero
 		e.value = 0
 	}
@@ -77,7 +109,7 @@ func (e estimate) inBrackets(n notation) string {
 	if scaled, common := e.scaled(n); !scaled.hasSmall() { // otherwise each number has a power of its own
 		e, power, n = scaled, common, decimal
 	}
-	supported := rowinfo.Decimals(e.low, e.high)
+	supported := max(least, rowinfo.Decimals(e.low, e.high))
 	write := func(x float64) string {
 		if !isFinite(x) || x == 0 {
 			return fixed(x, 0)
@@ -126,11 +158,12 @@ func (e estimate) isSymmetric() bool {
 	return isFinite(half) && half > 0 && min(below, above) >= 0.9*half && !crossesZero
 }
 
-// plusMinus writes the wider side of the interval with two significant digits, and the value with as many decimals.
-func (e estimate) plusMinus(n notation) string {
+// plusMinus writes the wider side of the interval with two significant digits or the column's decimals, and the value
+// with as many decimals.
+func (e estimate) plusMinus(n notation, least int) string {
 	e, power := e.scaled(n)
 	half := max(e.value-e.low, e.high-e.value)
-	decimals := 1 - exponent(half)
+	decimals := max(least, 1-exponent(half))
 	text := fixed(e.value, decimals) + " ± " + fixed(half, decimals)
 	if power != "" {
 		return "(" + text + ")" + power

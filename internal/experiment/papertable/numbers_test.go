@@ -29,12 +29,12 @@ func TestIntervals(t *testing.T) {
 		{estimate{5.25, 1.5, math.Inf(1)}, "5.2 [1.5, ∞]", ""},
 	} {
 		n := notationOf([]float64{c.e.size()})
-		if got := c.e.inBrackets(n); got != c.brackets {
+		if got := c.e.inBrackets(n, uneven); got != c.brackets {
 			t.Errorf("%v: got %q, want %q", c.e, got, c.brackets)
 		}
 		got := ""
 		if c.e.isSymmetric() {
-			got = c.e.plusMinus(n)
+			got = c.e.plusMinus(n, uneven)
 		}
 		if got != c.plusMinus {
 			t.Errorf("%v: got %q, want %q", c.e, got, c.plusMinus)
@@ -67,15 +67,15 @@ func TestRoundingNeverHidesAnInterval(t *testing.T) {
 		half := math.Abs(value) * math.Pow(10, 1-6*random.Float64())
 		e := estimate{value, value - half, value + half}
 		n := notation(random.IntN(3))
-		got := readBack(t, e.inBrackets(n))
+		got := readBack(t, e.inBrackets(n, uneven))
 		for i, want := range []float64{e.value, e.low, e.high} {
 			if math.Abs(got[i]-want) > 0.51*half || got[1] >= got[2] {
-				t.Fatalf("%v is written as %s", e, e.inBrackets(n))
+				t.Fatalf("%v is written as %s", e, e.inBrackets(n, uneven))
 			}
 		}
-		got = readBack(t, e.plusMinus(n))
+		got = readBack(t, e.plusMinus(n, uneven))
 		if math.Abs(got[0]-value) > 0.051*half || math.Abs(got[1]-half) > 0.051*half {
-			t.Fatalf("%v is written as %s", e, e.plusMinus(n))
+			t.Fatalf("%v is written as %s", e, e.plusMinus(n, uneven))
 		}
 	}
 }

@@ -64,14 +64,21 @@ func (b *builder) deviationCells(c frame.Column, label rowinfo.Label) []string {
 	b.deviations = true
 	means, deviations := b.numbers(c.Name, label.Per), b.numbers(b.deviationOf(c.Name), label.Per)
 	n := notationOf(means)
+	estimates := make([]estimate, len(means))
+	for row, mean := range means {
+		estimates[row] = estimate{mean, mean - deviations[row], mean + deviations[row]}
+	}
+	chosen, common := b.o.Styles[c.Name].Decimals, commonDecimals(estimates, n, true, false)
+	plain := b.format(c, means, false, n)
 	return sliceutil.Map(sliceutil.UpTo(c.Len()), func(row int) string {
-		mean, sd := means[row], deviations[row]
-		if math.IsNaN(mean) {
+		switch mean, sd := means[row], deviations[row]; {
+		case math.IsNaN(mean):
 			return missing
-		}
-		if !isFinite(mean+sd) || mean+sd == mean {
+		case chosen != nil:
+			return plain(mean) + " ± " + plain(sd)
+		case !isFinite(mean+sd) || mean+sd == mean:
 			return n.significant(mean, 3) + " ± " + fixed(sd, 0)
 		}
-		return estimate{mean, mean - sd, mean + sd}.plusMinus(n)
+		return estimates[row].plusMinus(n, common)
 	})
 }

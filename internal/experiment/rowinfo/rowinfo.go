@@ -40,6 +40,14 @@ func BaselineOf(f frame.Frame, column string) Baseline {
 	return b
 }
 
+// Renamed returns the baseline with an author's name for it, unless that is empty.
+func (b Baseline) Renamed(name string) Baseline {
+	if name != "" {
+		b.Name = "“" + name + "”"
+	}
+	return b
+}
+
 // Sentence names the baseline for a caption. It returns "" if there is none.
 func (b Baseline) Sentence() string {
 	if b.Name == "" {
@@ -107,9 +115,6 @@ func StepEnds(f frame.Frame, column string) string {
 
 // RunningTotal is the column whose value belongs to the end of its time step, and not to all of it.
 const RunningTotal = "applied_total"
-
-// OriginalPosture is the column that tells a chart the original names of relabelled postures.
-const OriginalPosture = "original posture"
 
 // Reasons returns, for each row in which a column is missing, a few words that say why. It returns "" for the others.
 func Reasons(f frame.Frame, column string) []string {

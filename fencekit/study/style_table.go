@@ -1,0 +1,216 @@
+package study
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/nb"
+	"fence/internal/colname"
+	"fence/internal/display"
+	"fence/internal/experiment/papertable"
+	"fence/internal/experiment/rowinfo"
+	"fence/internal/experiment/sweepspec"
+	"fence/internal/sliceutil"
+	"fence/plots"
+)
+
+// styles holds the settings of [Table.Style]. Later entries override earlier ones. The fields are exported for gob.
+type styles struct {
+	Values  []plots.ValueStyle // their columns and values are keys; see rowinfo.ValueKeys
+	Columns []columnStyle
+}
+
+// A columnStyle holds the settings of a whole column. Those that are not set are empty.
+type columnStyle struct {
+	Column               string
+	IsTime               bool
+	Name, Decimals, Bold string
+	Order                string // a line for each value's key
+}
+
+// merge adds the entries of another table, except those that both have inherited.
+func (s *styles) merge(other styles) {
+	s.Values = appendNew(s.Values, other.Values)
+	s.Columns = appendNew(s.Columns, other.Columns)
+}
+
+func appendNew[T comparable](list, more []T) []T {
+	return slices.Concat(list, sliceutil.Where(more, func(v T) bool { return !slices.Contains(list, v) }))
+}
+
+// listValues fixes the order in which the values of a column take the theme's styles, unless they are too many.
+func (s *styles) listValues(c frame.Column) {
+	keys := sliceutil.Distinct(rowinfo.ValueKeys(c))
+	if len(keys) > len(plots.Paper().Series) {
+		return
+	}
+	for _, key := range keys {
+		s.Values = appendNew(s.Values, []plots.ValueStyle{{Column: rowinfo.ColumnKey(c.Name), Value: key}})
+	}
+}
+
+// namesIn returns the names of the values of a column, by their keys.
+func (s styles) namesIn(columnKey string) map[string]string {
+	names := map[string]string{}
+	for _, v := range s.Values {
+		if v.Column == columnKey && v.Value != "" && v.Name != "" {
+			names[v.Value] = v.Name
+		}
+	}
+	return names
+}
+
+// styleOf returns the settings of a column. They may have been made for its values in another unit, or as text.
+func (t Table) styleOf(c frame.Column) (merged columnStyle) {
+	for _, s := range t.look.Styles.Columns {
+		isAlike := rowinfo.ColumnKey(s.Column) == rowinfo.ColumnKey(c.Name) &&
+			(s.IsTime == (rowinfo.TimeIn(c) != 0) || isParameter(c))
+		if s.Column == c.Name || isAlike && !t.has(s.Column) {
+			merged = columnStyle{Name: cmp.Or(s.Name, merged.Name), Decimals: cmp.Or(s.Decimals, merged.Decimals),
+				Bold: cmp.Or(s.Bold, merged.Bold), Order: cmp.Or(s.Order, merged.Order)}
+		}
+	}
+	return merged
+}
+
+// columnsByKey returns the columns that the Column of a [plots.ValueStyle] names, or nil if the table lacks one.
+func (t Table) columnsByKey(keys string) (names []string) {
+	candidates := slices.Concat(t.parameters, t.f.Columns())
+	for key := range strings.SplitSeq(keys, "\n") {
+		i := slices.IndexFunc(candidates, func(name string) bool {
+			return rowinfo.ColumnKey(name) == key && t.has(name)
+		})
+		if i < 0 {
+			return nil
+		}
+		names = append(names, candidates[i])
+	}
+	return names
+}
+
+// withLabels labels each column that has a name with a form of that name.
+func (t Table) withLabels(form func(string) string) Table {
+	if t.look.Styles.Columns == nil {
+		return t
+	}
+	for _, c := range t.columns() {
+		words, unit := colname.Split(form(t.styleOf(c).Name))
+		if _, old := colname.Split(c.Label()); words != "" {
+			t = t.withColumn(c.WithLabel(colname.Join(words, cmp.Or(unit, old))))
+		}
+	}
+	return t
+}
+
+// namesOf returns the name of the value in each row of a column, or "" where it has none. It returns nil if the column
+// has no names.
+func (t Table) namesOf(columns ...string) []string {
+	if t.look.Styles.Values == nil {
+		return nil
+	}
+	column, keys := rowinfo.CombinedKeys(t.f, columns...)
+	given := t.look.Styles.namesIn(column)
+	if !slices.ContainsFunc(keys, func(key string) bool { return given[key] != "" }) {
+		return nil
+	}
+	return sliceutil.Map(keys, func(key string) string { return given[key] })
+}
+
+// nameIn returns the name of the value in a cell as plain text, or "".
+func (t Table) nameIn(column string, row int) string {
+	if names := t.namesOf(column); names != nil && row >= 0 {
+		return display.WithoutMarkup(names[row])
+	}
+	return ""
+}
+
+// namedColumns returns the columns, and the combinations of columns, in which a value has a name.
+func (t Table) namedColumns() (all [][]string) {
+	keys := sliceutil.Map(t.look.Styles.Values, func(v plots.ValueStyle) string { return v.Column })
+	for _, key := range sliceutil.Distinct(keys) {
+		if columns := t.columnsByKey(key); len(t.look.Styles.namesIn(key)) > 0 && t.namesOf(columns...) != nil {
+			all = append(all, columns)
+		}
+	}
+	return all
+}
+
+// withValueNames replaces named values by their names, for the sentences that identify rows.
+func (t Table) withValueNames() Table {
+	renamed := t
+	for _, columns := range t.namedColumns() {
+		names := t.namesOf(columns...)
+		for row, name := range names {
+			names[row] = cmp.Or(display.WithoutMarkup(name), t.describe(columns, row))
+		}
+		c := renamed.column(columns[0])
+		renamed = renamed.replacing(c, frame.Strings(c.Name, names).WithLabel(c.Label()))
+	}
+	return renamed
+}
+
+// checkNames fails if two values of a column would look the same.
+func (t Table) checkNames(method string) {
+	for _, columns := range t.namedColumns() {
+		if t.withValueNames().combinations(columns...) < t.combinations(columns...) {
+			fail("%s: two values of %s would get the same name; give each its own", method, sweepspec.Bare(columns[0]))
+		}
+	}
+}
+
+// inOrder sorts the rows by each column that has an order. Rows stay grouped by the columns that precede it in outer.
+func (t Table) inOrder(outer ...string) Table {
+	for _, name := range t.f.Columns() {
+		c := nb.Must(t.f.Column(name))
+		order := t.styleOf(c).Order
+		if order == "" {
+			continue
+		}
+		first := strings.Split(order, "\n")
+		slices.Reverse(first) // so that -1 is the lowest priority
+		priorities := sliceutil.Map(rowinfo.ValueKeys(c), func(key string) int { return slices.Index(first, key) })
+		before := slices.Clip(outer[:max(0, slices.Index(outer, c.Name))])
+		if t.combinations(before...) == t.combinations(append(before, c.Name)...) { // they leave nothing to sort
+			before = nil
+		}
+		rows := make([]int, c.Len())
+		for _, group := range t.rowsByKey(before) {
+			sorted := slices.Clone(group)
+			slices.SortStableFunc(sorted, func(a, b int) int { return priorities[b] - priorities[a] })
+			for i, row := range group {
+				rows[row] = sorted[i]
+			}
+		}
+		t.f = nb.Must(t.f.Take(rows...))
+	}
+	return t
+}
+
+// cellStyles returns the styles of some columns for a table.
+func (t Table) cellStyles(columns []string) map[string]papertable.Style {
+	all := map[string]papertable.Style{}
+	for _, c := range sliceutil.Map(columns, t.column) {
+		s := t.styleOf(c)
+		style := papertable.Style{Names: t.look.Styles.namesIn(rowinfo.ColumnKey(c.Name)), Bold: s.Bold}
+		if decimals, err := strconv.Atoi(s.Decimals); err == nil {
+			style.Decimals = &decimals
+		}
+		if s.Bold != "" {
+			t.checkComparable(c)
+		}
+		all[c.Name] = style
+	}
+	return all
+}
+
+// inCaption returns a cell for a caption, given its usual text. A name replaces a text, and follows a number.
+func (t Table) inCaption(c frame.Column, row int, text string) string {
+	name := t.nameIn(c.Name, row)
+	if name == "" || named(c) {
+		return cmp.Or(name, text)
+	}
+	return text + " (" + name + ")"
+}
