@@ -26,6 +26,7 @@ type table struct {
 
 	sheet      styleSheet
 	categories []string // see Styles
+	namedAxis  string   // a numeric column that cells treats as names
 }
 
 // tableOf returns a reader of a chart's frame, which must have rows.

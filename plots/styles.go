@@ -10,6 +10,7 @@ import (
 
 	"gonum.org/v1/plot/vg"
 
+	"fence/fencekit/frame"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
@@ -74,12 +75,30 @@ func (t *table) withStyles(s *Styles) *table {
 		if err := v.Check(); err != nil {
 			t.fail("%w", err)
 		}
+		if given.keyOf(given[i].Column, v.Value) == v.Value && v.Column != postureColumn && t.isAmbiguous(given[i]) {
+			given[i].Key = given[i].Column + "=" + v.Value
+		}
 	}
 	for _, v := range given {
 		v.Key = given.keyOf(v.Column, v.Value)
 		t.sheet = append(t.sheet, v)
 	}
 	return t
+}
+
+// isAmbiguous reports whether the frame has a value's column, and its text in another. A text such as "high" then means
+// something else in each.
+func (t *table) isAmbiguous(v ValueStyle) bool {
+	hasColumn, isElsewhere := false, false
+	for _, name := range t.f.Columns() {
+		if rowinfo.ColumnKey(name) == v.Column {
+			hasColumn = true
+		} else if t.isNames(name) {
+			cells, _ := frame.Col[string](t.f, name) // nil for truth values
+			isElsewhere = isElsewhere || slices.Contains(cells, v.Value)
+		}
+	}
+	return hasColumn && isElsewhere
 }
 
 // keyOf returns the key of a value. A word such as "raft" means the same in any column, but a number does not.

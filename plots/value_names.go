@@ -124,7 +124,7 @@ func (t *table) isNames(column string) bool {
 // are sorted, and names keep the order of their first appearance.
 func (t *table) cells(column string, most int) (axis chart.Axis, positions []float64) {
 	axis.Label = Label(t.f, column)
-	if t.isNames(column) || t.chart == "bars" && t.isCategory(column) {
+	if t.isNames(column) || column == t.namedAxis {
 		_, texts := t.valueTexts(column)
 		texts = t.renamed(texts, column)
 		axis.Names = sliceutil.Distinct(texts)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"gonum.org/v1/plot"
@@ -39,7 +40,7 @@ func resolveNames(parts []*part) (all []plots.ValueStyle, err error) {
 			continue
 		}
 		group := sliceutil.Where(parts, func(other *part) bool { return slices.Equal(other.names, p.names) })
-		entries, err := namesByValue(p.names, parts)
+		entries, err := namesByValue(p.names, group)
 		if err != nil {
 			return nil, err
 		}
@@ -66,6 +67,7 @@ func resolveNames(parts []*part) (all []plots.ValueStyle, err error) {
 // namesByValue reads arguments of the form VALUE=NAME. It returns nil if none has that form.
 func namesByValue(names []string, parts []*part) (entries []plots.ValueStyle, err error) {
 	var unknown, values []string
+	lacksUnit := false
 	for _, argument := range names {
 		text, name, _ := strings.Cut(argument, "=")
 		found := ""
@@ -73,6 +75,8 @@ func namesByValue(names []string, parts []*part) (entries []plots.ValueStyle, er
 			for _, c := range p.nameableColumns() {
 				values = append(values, sweepspec.AllTyped(c)...)
 				column, key := rowinfo.ColumnKey(c.Name), valueKey(c, sweepspec.Bare(c.Name), text)
+				_, notNumber := strconv.ParseFloat(text, 64)
+				lacksUnit = lacksUnit || name != "" && notNumber == nil && rowinfo.TimeIn(c) != 0
 				if key == "" || name == "" || found == column {
 					continue
 				}
@@ -88,9 +92,9 @@ func namesByValue(names []string, parts []*part) (entries []plots.ValueStyle, er
 			unknown = append(unknown, argument)
 		}
 	}
-	if entries != nil && unknown != nil {
-		return nil, fmt.Errorf("study: Names: %q: must be a value and its name, like the other arguments; "+
-			"the values are %s", unknown[0], textutil.Few(sliceutil.Distinct(values), 40, "and"))
+	if (entries != nil || lacksUnit) && unknown != nil {
+		return nil, fmt.Errorf("study: Names: %q: must be VALUE=NAME; the values are %s",
+			unknown[0], textutil.Few(sliceutil.Distinct(values), 40, "and"))
 	}
 	return entries, nil
 }
@@ -115,7 +119,7 @@ func (p *part) namesInOrder() []plots.ValueStyle {
 	}
 	entries := slices.Clone(p.colors)
 	for i, name := range p.names {
-		entries[i].Name = name
+		entries[i].Name, entries[i].Key = name, ""
 	}
 	return entries
 }
@@ -131,14 +135,21 @@ func (p *part) hasValue(v plots.ValueStyle) bool {
 	return slices.Contains(keys, v.Value)
 }
 
-// linkEqualNames returns entries that give one look to the values of different columns that have the same name. Such
+// linkEqualNames returns entries that give one look to the values with the same name, unless a part draws both. Such
 // names are how an author matches a file's values with those of a sweep.
-func linkEqualNames(names []plots.ValueStyle) (links []plots.ValueStyle) {
+func linkEqualNames(names []plots.ValueStyle, parts []*part) (links []plots.ValueStyle) {
 	first := map[string]plots.ValueStyle{}
-	for _, v := range slices.Backward(names) {
-		first[v.Name] = cmp.Or(first[v.Name], v)
-		if first[v.Name].Column != v.Column {
-			links = append(links, plots.ValueStyle{Column: v.Column, Value: v.Value, Key: first[v.Name].Key})
+	for _, p := range parts {
+		for _, v := range slices.Concat(p.colors, p.dashes) {
+			i := slices.IndexFunc(names, func(entry plots.ValueStyle) bool { return sameValue(entry, v) })
+			if i < 0 {
+				continue
+			}
+			model := cmp.Or(first[names[i].Name], v)
+			first[names[i].Name] = model
+			if !slices.ContainsFunc(parts, func(q *part) bool { return q.hasValue(v) && q.hasValue(model) }) {
+				links = append(links, plots.ValueStyle{Column: v.Column, Value: v.Value, Key: model.Key})
+			}
 		}
 	}
 	return links

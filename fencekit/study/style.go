@@ -38,7 +38,8 @@ import (
 //	          after [Table.Across], the best of each column
 //
 // Once a column has an order or a styled value, all its values keep their colours after [Table.Where]. If two columns
-// distinguish curves, the first selects colour and marker, and the second the dash; see [Figure.By].
+// distinguish curves, the first selects colour and marker, and the second the dash; see [Figure.By]. On the axes of
+// curves and heat maps, numbers keep their values and their order.
 //
 // Styles last through all methods of a table, [Concat] and later cells. The panels and overlays of a figure share those
 // of their tables, and later ones win. Data files keep their values and their order, and store only a column's name.

@@ -5,13 +5,13 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/nb"
 	"fence/internal/colname"
 	"fence/internal/display"
 	"fence/internal/evidence"
 	"fence/internal/experiment/captions"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/experiment/sweepspec"
-	"fence/internal/sliceutil"
 	"fence/plots"
 )
 
@@ -19,12 +19,17 @@ import (
 func (f Figure) styled() Figure {
 	f.t = f.t.withLabels(display.WithoutMarkup)
 	if !f.hasPositionsOnNames() {
+		f.categories = nil
+		if f.hasStyledBars() {
+			f.categories = []string{f.x.column.Name}
+			f.t.f = nb.Must(f.t.f.Sort(frame.Asc(f.x.column.Name)))
+		}
 		f.t = f.t.inOrder()
-		f.categories = sliceutil.Where(f.t.f.Columns(), func(name string) bool {
-			c, _ := f.t.f.Column(name)
-			hasNamedBars := f.chart == barChart && name == f.x.column.Name && f.t.namesOf(name) != nil
-			return hasNamedBars || f.t.styleOf(c).Order != ""
-		})
+		for _, c := range f.t.columns() {
+			if f.t.styleOf(c).Order != "" {
+				f.categories = append(f.categories, c.Name)
+			}
+		}
 	}
 	for _, a := range []*axis{&f.x, &f.y, &f.colors} {
 		c, err := f.t.f.Column(a.column.Name)
@@ -43,6 +48,15 @@ func (f Figure) styled() Figure {
 		}
 	}
 	return f
+}
+
+// hasStyledBars reports whether the groups of bars are numbers, of which one has a name or a colour.
+func (f Figure) hasStyledBars() bool {
+	isStyled := func(v plots.ValueStyle) bool {
+		return v.Column == rowinfo.ColumnKey(f.x.column.Name) && v.Value != "" && (v.Name != "" || v.Color != "")
+	}
+	return f.chart == barChart && !named(f.t.column(f.x.column.Name)) &&
+		slices.ContainsFunc(f.t.look.Styles.Values, isStyled)
 }
 
 func wordsOf(label string) string {
@@ -123,7 +137,7 @@ func (f Figure) sharingStyles() (Figure, error) {
 	}
 	shared.Values = slices.Concat(shared.Values, listSeries(parts), names)
 	for _, p := range parts {
-		p.t.look.Styles.Values = slices.Concat(shared.Values, p.ownStyles, linkEqualNames(names))
+		p.t.look.Styles.Values = slices.Concat(shared.Values, p.ownStyles, linkEqualNames(names, parts))
 		p.ownStyles = nil
 		*p.Figure = p.styled()
 		p.t = p.t.withNamedSelections()
@@ -190,14 +204,15 @@ func (p *part) colorByStyledColumn() {
 // Otherwise a single curve would take the first colour, which there means another value.
 func (p *part) groupLike(parts []*part) {
 	own := p.seriesColumnsIn(p.t)
-	if p.by != nil || p.can&hasSeries == 0 || p.dashes != nil && p.ownStyles != nil {
+	if p.can&hasSeries == 0 {
 		return
 	}
 	var best []string
 	for _, other := range parts {
 		columns := other.seriesColumnsIn(p.t)
 		isDrawn := func(name string) bool { return slices.Contains(p.drawnColumns(), name) || name == p.along }
-		hasOwn := len(appendNew(columns, own)) == len(columns)
+		hasOwn := len(appendNew(columns, own)) == len(columns) &&
+			len(p.by) <= len(columns) && slices.Equal(p.by, columns[:len(p.by)])
 		if len(columns) > len(best) && hasOwn && !slices.ContainsFunc(columns, isDrawn) &&
 			(len(columns) == 1 || other.chart == p.chart) && p.t.combinations(columns...) == p.t.combinations(own...) {
 			best = columns
@@ -242,8 +257,9 @@ func (t Table) withNamedSelections() Table {
 			continue
 		}
 		var values []string
+		names := t.namesOf(c.Name)
 		for _, rows := range t.rowsByKey(columns) {
-			values = append(values, t.inCaption(c, rows[0], sweepspec.Typed(c, rows[0])))
+			values = append(values, inCaption(c, sweepspec.Typed(c, rows[0]), names[rows[0]]))
 		}
 		note := captions.Selection(c.Name, captions.Setting(c, values...))
 		t.f = evidence.Add(evidence.Without(t.f, note.Kind), note)

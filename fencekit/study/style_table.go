@@ -33,8 +33,28 @@ type columnStyle struct {
 
 // merge adds the entries of another table, except those that both have inherited.
 func (s *styles) merge(other styles) {
-	s.Values = appendNew(s.Values, other.Values)
-	s.Columns = appendNew(s.Columns, other.Columns)
+	s.Values = appendLater(s.Values, other.Values)
+	s.Columns = appendLater(s.Columns, other.Columns)
+	values := map[string][]string{}
+	for _, v := range sliceutil.Where(s.Values, isOnlyListed) {
+		values[v.Column] = appendNew(values[v.Column], []string{v.Value})
+	}
+	s.Values = slices.DeleteFunc(s.Values, func(v plots.ValueStyle) bool { // too many to reserve a colour for each
+		return isOnlyListed(v) && len(values[v.Column]) > len(plots.Paper().Series)
+	})
+}
+
+func isOnlyListed(v plots.ValueStyle) bool {
+	return v.Value != "" && v == plots.ValueStyle{Column: v.Column, Value: v.Value}
+}
+
+// appendLater appends the elements of other that follow the prefix which it shares with list.
+func appendLater[T comparable](list, other []T) []T {
+	shared := 0
+	for shared < min(len(list), len(other)) && list[shared] == other[shared] {
+		shared++
+	}
+	return slices.Concat(list, other[shared:])
 }
 
 func appendNew[T comparable](list, more []T) []T {
@@ -207,8 +227,8 @@ func (t Table) cellStyles(columns []string) map[string]papertable.Style {
 }
 
 // inCaption returns a cell for a caption, given its usual text. A name replaces a text, and follows a number.
-func (t Table) inCaption(c frame.Column, row int, text string) string {
-	name := t.nameIn(c.Name, row)
+func inCaption(c frame.Column, text, name string) string {
+	name = display.WithoutMarkup(name)
 	if name == "" || named(c) {
 		return cmp.Or(name, text)
 	}

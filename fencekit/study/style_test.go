@@ -270,7 +270,7 @@ func TestAColumnHasEvenDigits(t *testing.T) {
 	wantAll(t, "similar values", readText(t, head+"b,38.0061,38.0021,38.0101\n").String(), "50.812 [", "38.006 [")
 	wantAll(t, "distant values", readText(t, head+"b,0.0061,0.0021,0.0101\n").String(), "50.8 [", "0.0061 [")
 	rounded := readText(t, head+"b,0.0046,0.0021,0.0101\nc,99.96,99.94,99.98\n").Style("y", "decimals=0")
-	wantAll(t, "no decimals", rounded.String(), "51 [50, 52]", "0.005 [0.002, 0.02]", "99.96 [99.94, 99.98]")
+	wantAll(t, "no decimals", rounded.String(), "51 [50, 52]", "0.005 [0.002, 0.011]", "99.96 [99.94, 99.98]")
 }
 
 func TestStyledBarsKeepTheirPositions(t *testing.T) {
@@ -325,4 +325,43 @@ func TestTheTextOfAPDFEndsWithALaTeXCaption(t *testing.T) {
 	if !strings.HasSuffix(text, "\n\\caption{95 \\% of a\\_b.}\n") {
 		t.Errorf("got %q", text)
 	}
+}
+
+// wordCurves returns curves like those of leaseCurves, one for each row of values of the columns a and b.
+func wordCurves(t *testing.T, rows ...string) Table {
+	text := "a,b,x,y\n"
+	for i, row := range rows {
+		for x := range i + 3 {
+			text += fmt.Sprintf("%s,%d,%d\n", row, x, 10*i+x*x)
+		}
+	}
+	return readText(t, text, "a", "b", "x")
+}
+
+func TestLooksFollowValuesInCombinations(t *testing.T) {
+	plot := func(t Table) Figure { return t.Plot("x", "y") }
+	square := wordCurves(t, "low,low", "low,high", "high,low", "high,high")
+	pair := wordCurves(t, "p,1", "q,1").Style("a=q", "color=red")
+	const blue, vermilion, red = "#0072B2", "#D55E00", "#D62728"
+	for name, c := range map[string]struct {
+		figure Figure
+		color  string // of the last curve
+		dashed bool
+	}{
+		"a word in two columns":  {plot(square.Style("b=high", "color=red").Where("b", "low")), vermilion, true},
+		"a styled second column": {plot(square.Style("b=high", "color=red")), red, true},
+		"a shared dash": {Stack(plot(square), plot(square.Where("b", "high").Where("a", "low")).By("a")),
+			blue, true},
+		"a single overlay": {plot(pair.Where("a", "p")).Overlay("top", plot(pair.Where("a", "q"))), red, true},
+		"equal names": {Stack(plot(pair).Names("p=P", "q=Q"), plot(wordCurves(t, "r,1", "s,1")).Names("Q", "P")),
+			blue, false},
+	} {
+		curves, _ := linesIn(c.figure)
+		if got := curves[len(curves)-1]; got.color != c.color || (got.dash != "") != c.dashed {
+			t.Errorf("%s: the last curve is %v, want the colour %s and dashed=%v", name, got, c.color, c.dashed)
+		}
+	}
+	bars := leaseCurves(t, nil, 0, 3, 2).Where("x", 1).Style("lease=3s", "color=black").Bars("lease", "y")
+	wantAll(t, "the bars", string(nb.Must(bars.Bytes("svg"))), "fill:#333333")
+	refuses(t, "3s and 5s", func() { plot(leaseCurves(t, nil, 1, 2, 3)).Names("5=long", "3=short").Figure() })
 }

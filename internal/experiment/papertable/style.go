@@ -36,15 +36,23 @@ func (s Style) rename(c frame.Column, cells []string) (all bool) {
 	return all
 }
 
-// withDecimals writes a number with some decimals, or with more if it would become 0 or gain a nine.
+// neededDecimals returns the chosen decimals, or more if x would become 0 or gain a nine.
+func neededDecimals(x float64, decimals int) int {
+	if x != 0 && math.Round(x*math.Pow10(decimals)) == 0 {
+		return -exponent(x)
+	}
+	if nines := rowinfo.NinesDigits(x); nines > 0 {
+		return max(decimals, nines-1-exponent(x))
+	}
+	return decimals
+}
+
+// withDecimals writes a number with its neededDecimals.
 func withDecimals(x float64, decimals int, round func(float64) float64) string {
 	if !isFinite(x) || x == 0 {
 		return fixed(x, decimals)
 	}
-	if math.Round(x*math.Pow10(decimals)) == 0 {
-		decimals = -exponent(x)
-	}
-	decimals = max(decimals, rowinfo.NinesDigits(x)-1-exponent(x))
+	decimals = neededDecimals(x, decimals)
 	scale := math.Pow10(min(decimals, 300))
 	return fixed(round(arith.Round(x*scale, 14))/scale, decimals)
 }
@@ -53,6 +61,7 @@ func withDecimals(x float64, decimals int, round func(float64) float64) string {
 func (e estimate) withDecimals(n notation, decimals int, plusMinus bool) string {
 	hasInterval := e.hasInterval()
 	e, power := e.scaled(n)
+	decimals = neededDecimals(e.value, decimals)
 	text := withDecimals(e.value, decimals, math.Round)
 	switch {
 	case hasInterval && plusMinus && e.isSymmetric():
@@ -77,7 +86,7 @@ func (b *builder) findBold() (bold map[string][]bool, sentence string) {
 	}
 	bold = map[string][]bool{}
 	var phrases []string
-	overlaps := ""
+	overlaps, isRounded := "", false
 	for _, name := range b.o.Columns {
 		goal, c := b.o.Styles[name].Bold, b.columns[name]
 		if goal == "" || !isNumeric(c) {
@@ -86,6 +95,7 @@ func (b *builder) findBold() (bold map[string][]bool, sentence string) {
 		estimates, best := b.forComparison(c), "the lowest"
 		if slices.ContainsFunc(estimates, estimate.hasInterval) {
 			overlaps = ", and any value whose interval overlaps that of the best"
+			isRounded = isRounded || b.o.Styles[name].Decimals != nil
 		}
 		if goal == "max" {
 			best = "the highest"
@@ -101,6 +111,9 @@ func (b *builder) findBold() (bold map[string][]bool, sentence string) {
 	}
 	if phrases == nil {
 		return nil, ""
+	}
+	if isRounded {
+		overlaps += " before rounding"
 	}
 	return bold, "In bold: " + textutil.Join(phrases, "and") + scope + overlaps
 }

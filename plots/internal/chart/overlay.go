@@ -71,8 +71,9 @@ type layer struct {
 	below []string // the keys of the series below it
 }
 
-// AddLayer draws the marks of another chart on top, and extends the axes to show them.
-func (c *Chart) AddLayer(name string, top *Chart) error {
+// AddLayer draws the marks of another chart on top, and extends the axes to show them. below holds the keys of the
+// values that the chart draws already.
+func (c *Chart) AddLayer(name string, top *Chart, below []string) error {
 	switch {
 	case c.Colors != nil:
 		return errors.New("a chart cannot be drawn over a heat map")
@@ -84,7 +85,7 @@ func (c *Chart) AddLayer(name string, top *Chart) error {
 	}
 	c.X.Share(top.X)
 	c.Y.Share(top.Y)
-	c.layers = append(slices.Clip(c.layers), layer{name, top.Marks, c.Series})
+	c.layers = append(slices.Clip(c.layers), layer{name, top.Marks, below})
 	c.Series = sliceutil.Distinct(slices.Concat(c.Series, top.Series))
 	return nil
 }
@@ -117,7 +118,7 @@ func (pl *Plot) addLayers() {
 }
 
 // LayerStyle returns the style of a series in the layer that is being added. Its colour stays, so that it matches the
-// same series below, unless it is the layer's only series.
+// same series below, unless it is the layer's only series. index is its position among the series of the figure.
 func (pl *Plot) LayerStyle(s canvas.Style, index int, only bool) canvas.Style {
 	if pl.layer == 0 {
 		if pl.chart.layers != nil { // dashes are left to the layers
@@ -127,7 +128,8 @@ func (pl *Plot) LayerStyle(s canvas.Style, index int, only bool) canvas.Style {
 	}
 	shapes := []canvas.Shape{canvas.Ring, canvas.Box, canvas.Times, canvas.Plus}
 	s.Shape = shapes[(pl.layer-1)%len(shapes)]
-	if pl.P.Grey { // no colour distinguishes the series of the layer
+	if pl.P.Grey && !only { // no colour distinguishes the series of the layer
+		shapes = append(shapes, canvas.Caret, canvas.TickMark, canvas.Diamond)
 		s.Shape = shapes[(pl.layer-1+index*len(pl.chart.layers))%len(shapes)]
 	}
 	s.Dash = overlayDashes[(len(pl.chart.overlays)+pl.layer-1)%len(overlayDashes)]
@@ -137,10 +139,9 @@ func (pl *Plot) LayerStyle(s canvas.Style, index int, only bool) canvas.Style {
 	return s
 }
 
-// RepeatsInLayer reports whether a layer is being added, and a series below it may have the same key. The only series
-// of a layer may repeat any.
-func (pl *Plot) RepeatsInLayer(key string, only bool) bool {
-	return pl.layer > 0 && (only || slices.Contains(pl.chart.layers[pl.layer-1].below, key))
+// RepeatsInLayer reports whether a layer is being added, and a series below it has the key.
+func (pl *Plot) RepeatsInLayer(key string) bool {
+	return pl.layer > 0 && slices.Contains(pl.chart.layers[pl.layer-1].below, key)
 }
 
 // lineName returns the name of a series, followed by that of its layer.
