@@ -3,6 +3,9 @@
 package notebooks
 
 import (
+	"bytes"
+	"os"
+	"os/exec"
 	"path/filepath"
 	"testing"
 )
@@ -75,4 +78,41 @@ func TestBrowserVoilaWithoutWidgets(t *testing.T) {
 	p.says(0, "Shown for time=0s")
 	p.until(`pictures(0).length === 1`)
 	p.photograph("no-widgets")
+}
+
+func TestBrowserVoilaFitsLongLabels(t *testing.T) {
+	t.Parallel()
+	s := newServer(t, voila, "/")
+	s.put(t, "labels", `const long = "the number of processes that start an election "
+nb.Tweak(func(nb.Values) []any { return []any{"drawn"} },
+	nb.Slider(long+"1", 0, 9, 1, 0), nb.Selector(long+"2", "ricart-agrawala"), nb.CheckBox(long+"3", false))`)
+	p := s.open(t, "labels")
+	p.until(`!!button(0, "Reset")`)
+	p.photograph("long-labels")
+	p.until(`[...area(0).querySelectorAll("label")].every(l => l.scrollWidth <= l.clientWidth)`)
+	p.until(`[".noUi-base", "select"].every(s => area(0).querySelector(s).clientWidth > 120)`)
+}
+
+func TestBrowserShowsANotebookThatWasSavedWithWidgets(t *testing.T) {
+	t.Parallel()
+	s := newServer(t, lab, "/")
+	s.put(t, "saved", voilaCell)
+	path := filepath.Join(s.dir, "saved.ipynb")
+	kernels, err := filepath.Abs(checkout + "/.jupyter")
+	if err != nil {
+		t.Fatal(err)
+	}
+	// Voilà runs its notebooks with this client, which stores the widgets' state.
+	run := exec.CommandContext(t.Context(), checkout+"/out/_voila/bin/jupyter-execute", "--inplace", path)
+	run.Env = append(os.Environ(), "JUPYTER_PATH="+kernels, "VOILA_PREHEAT=False")
+	if said, err := run.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, said)
+	}
+	if saved, err := os.ReadFile(path); !bytes.Contains(saved, []byte("widget-view+json")) {
+		t.Fatalf("the notebook has no widget (%v)", err)
+	}
+	p := s.open(t, "saved")
+	p.says(0, "Shown for time=0s, lease=3s")
+	p.until(`area(0).querySelectorAll("img").length === 1`)
+	p.photograph("saved-with-widgets")
 }
