@@ -20,9 +20,11 @@ func (c Column) WithLabel(label string) Column {
 // names, so they have labels in any file.
 func (c Column) Label() string {
 	label, source := colname.OfLease(c.Name)
-	// Other data may well have a column with a simple name such as sent.
-	isForeign := !strings.Contains(source, "_") &&
-		(c.Meta.Meaning == "" || c.role.Kind == RoleEstimate && c.Meta.Unit == "")
+	// Other data may well have a column with a simple name such as sent, so the model's unit must confirm it. Only the
+	// columns that describe a rate, such as refused_basis, lack that unit.
+	describesRate := c.Name != source && c.role.Kind == "" && c.Meta.Meaning != ""
+	isForeign := !strings.Contains(source, "_") && !describesRate &&
+		!strings.HasPrefix(c.Meta.Unit, colname.Lease[source].Unit)
 	if c.label != "" || isForeign {
 		return c.label
 	}

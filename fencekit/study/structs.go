@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
+	"fence/internal/colname"
 	"fence/internal/sliceutil"
 )
 
@@ -53,7 +54,11 @@ func frameOfStructs(slice reflect.Value) frame.Frame {
 		}
 		fieldOf[name] = field.Name
 		cells := sliceutil.Map(rows, func(row reflect.Value) reflect.Value { return row.FieldByIndex(field.Index) })
-		columns = append(columns, fieldColumn(name, field, cells))
+		c := fieldColumn(name, field, cells)
+		if c.Label() != "" { // the field only shares its name with a result of the lease model
+			c = c.WithLabel(colname.Derived(name))
+		}
+		columns = append(columns, c)
 	}
 	if columns == nil {
 		fail("FromStructs: %v has no fields", rowType)

@@ -18,7 +18,7 @@ func ExampleFromStructs() {
 	fmt.Print(t)
 	// Output:
 	// [lease leases_lost abort_pct]
-	// lease  leases lost  writes aborted (%)
-	//   3 s           12                25.5
-	//  10 s            2                 8.5
+	// lease  leases lost  abort (%)
+	//   3 s           12       25.5
+	//  10 s            2        8.5
 }
