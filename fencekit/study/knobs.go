@@ -2,6 +2,7 @@ package study
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"fence/internal/evidence"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/experiment/sweepspec"
+	"fence/internal/expr"
 	"fence/internal/input/jsonobject"
 	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
@@ -91,6 +93,46 @@ func (t Table) withSettings(words []string) Table {
 		}
 	}
 	return t
+}
+
+// evaluated returns a swept parameter that holds expressions, such as lease/10, as numbers. It returns any other column
+// as it is, and also one whose expressions need a setting that the table has lost.
+func (t Table) evaluated(c frame.Column) frame.Column {
+	if c.Kind() != frame.String || !slices.Contains(t.sweptParameters(), c.Name) {
+		return c
+	}
+	names := slices.AppendSeq(sliceutil.Map(t.parameters, settingName), maps.Keys(evidence.UsedSettings(t.f.Notes())))
+	for _, sweep := range t.origins() {
+		for _, m := range sweep.settings().members() {
+			names = append(names, m.Key)
+		}
+	}
+	values := make([]string, c.Len())
+	for row := range values {
+		scope := expr.Scope{Define: func(name string) (d expr.Definition) {
+			t = t.withSettings([]string{name})
+			if setting, err := sweepspec.Column(t.f, name); err == nil {
+				d.Text = sweepspec.Typed(setting, row)
+			}
+			for _, text := range evidence.Texts(c.Notes(row), evidence.Expression) {
+				if typed, ok := strings.CutPrefix(text, name+"="); ok {
+					d.Text = cmp.Or(d.Text, typed)
+				}
+			}
+			if template, err := expr.ParseTemplate(d.Text, names); err == nil {
+				d.Template = &template
+			}
+			return d
+		}}
+		text, err := scope.Resolve(c.Name)
+		value, ok := expr.Literal(text)
+		if err != nil || !ok {
+			return c
+		}
+		values[row] = value.String()
+	}
+	t = t.replacing(c, frame.Strings(c.Name, values).WithLabel(c.Label()))
+	return t.withNumbers(c.Name).column(c.Name)
 }
 
 // writeColumns matches the measures of locks that count writes, and their summaries.

@@ -10,6 +10,7 @@ import (
 	"fence/internal/evidence"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/experiment/sweepspec"
+	"fence/internal/expr"
 	"fence/internal/sliceutil"
 )
 
@@ -20,6 +21,12 @@ const verdictColumn = "verdict"
 func (s *search) result(answer func(rows []int) leastAnswer) Table {
 	combinations := s.combinations()
 	answers := sliceutil.Map(combinations, answer)
+	given := s.t.column(s.parameter.Name)
+	for i, a := range answers {
+		if text := given.Text(a.row); a.found && named(given) && expr.Contains(text) {
+			answers[i].remark = strings.TrimSuffix(given.Name+" = "+text+"; "+a.remark, "; ")
+		}
+	}
 	t := s.t
 	t.look = look{Styles: t.look.Styles}
 	t.f = s.withNotes(s.frame(answers), answers, combinations)
@@ -71,7 +78,8 @@ func (s *search) withNotes(f frame.Frame, answers []leastAnswer, combinations []
 
 // frame returns the frame with one row per answer.
 func (s *search) frame(answers []leastAnswer) frame.Frame {
-	found := nb.Must(s.t.f.Take(sliceutil.Map(answers, func(a leastAnswer) int { return a.row })...))
+	rows := sliceutil.Map(answers, func(a leastAnswer) int { return a.row })
+	found := nb.Must(s.t.withColumn(s.parameter).f.Take(rows...))
 	open := sliceutil.Map(answers, func(a leastAnswer) bool { return !a.found })
 	column := func(name string) frame.Column { return nb.Must(found.Column(name)) }
 	value := column(s.parameter.Name).WithMissing(open).WithRole(frame.Role{Kind: frame.RoleFound})
