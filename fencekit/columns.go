@@ -23,12 +23,14 @@ type row struct {
 	// first holds the sums of the row that differences are taken to, and paired holds this row's. Both cover only the
 	// seeds that both rows ran. They are nil in a row without differences.
 	first, paired *lease.Tally
-	horizon       time.Duration // of each trial
-	horizonError  float64       // the relative standard error of horizon, if a long run measured it
-	metrics       []metricSums  // of the user's metrics
-	finished      *finishedRow  // nil unless plain trials finish their holds
-	weighted      *weightedRow  // nil for plain trials. Otherwise sums has only the numbers of trials and holds
-	intervals     []limits      // one for each of rates, in order
+	baseline      *series         // all trials of the baseline; nil in a row without differences
+	products      *pairedProducts // nil unless the user named that baseline
+	horizon       time.Duration   // of each trial
+	horizonError  float64         // the relative standard error of horizon, if a long run measured it
+	metrics       []metricSums    // of the user's metrics
+	finished      *finishedRow    // nil unless plain trials finish their holds
+	weighted      *weightedRow    // nil for plain trials. Otherwise sums has only the numbers of trials and holds
+	intervals     []limits        // one for each of rates, in order
 }
 
 // limits holds the numbers of an interval. A large grid has millions of them.

@@ -35,6 +35,7 @@ type series struct {
 	total    lease.Tally
 	metrics  []metricSums
 	finished *finishedRow    // nil unless plain trials finish their holds
+	products *pairedProducts // nil unless it has a baseline that the user named
 	weighted *weightedSeries // nil for plain trials
 
 	// With a precision, a series stops early. If it or its baseline stops, common holds the totals of both at that
@@ -91,6 +92,9 @@ func (r *runner) seriesOf(id rowID) *series {
 			s.finished.baseline = s.baseline.finished
 		}
 	}
+	if s.baseline != nil && r.versus.text != "" {
+		s.products = new(pairedProducts)
+	}
 	r.known[key] = s
 	r.series = append(r.series, s)
 	timeline := r.positions[id.combination].timeline
@@ -103,6 +107,7 @@ type partial struct {
 	trials   int
 	tallies  tallies
 	products chunk[writeProducts]
+	paired   chunk[pairedProducts]
 	metrics  chunk[metricSums] // by series and then by metric
 
 	// These take the place of the others for weighted trials.
@@ -115,6 +120,7 @@ func (p *partial) Reset() {
 	p.trials = 0
 	p.tallies.Reset()
 	p.products.Reset()
+	p.paired.Reset()
 	p.metrics.Reset()
 	p.weighted.Reset()
 	p.weightedMetrics.Reset()
@@ -129,6 +135,9 @@ func (p *partial) add(s *series, o *outcome) {
 	p.tallies[s.index].Add(&o.counts[s.source], &o.counts[other.source])
 	if s.finished != nil {
 		p.products.size(len(p.tallies))[s.index].add(&o.counts[s.source])
+	}
+	if s.products != nil {
+		p.paired.size(len(p.tallies))[s.index].add(&o.counts[s.source], &o.counts[other.source])
 	}
 	for k := range s.metrics {
 		baseline := math.NaN()
@@ -223,6 +232,9 @@ func (r *runner) merge(from *partial) {
 			if s.finished != nil {
 				s.finished.products.merge(&from.products[s.index])
 			}
+			if s.products != nil && s.common == nil {
+				s.products.merge(&from.paired[s.index])
+			}
 			for k := range s.metrics {
 				s.metrics[k].merge(&from.metrics[s.index*len(s.metrics)+k], s.common == nil)
 			}
@@ -232,7 +244,8 @@ func (r *runner) merge(from *partial) {
 
 // row returns the series as a row without a posture.
 func (s *series) row() row {
-	r := row{sums: &s.total, metrics: s.metrics, horizon: s.horizon, finished: s.finished}
+	r := row{sums: &s.total, metrics: s.metrics, horizon: s.horizon, finished: s.finished, baseline: s.baseline,
+		products: s.products}
 	if s.weighted != nil {
 		r.weighted = &s.weighted.weightedRow
 	}

@@ -198,3 +198,16 @@ func FuzzStoredNotes(f *testing.F) {
 		}
 	})
 }
+
+func TestManyNotesInFewCellsArePooledInFiles(t *testing.T) {
+	const rows, kinds = 2000, 12
+	f := Must(New(Floats("x", make([]float64, rows)))).WithNotes(func(row int) (notes []Note) {
+		for k := range kinds {
+			notes = append(notes, Note{Kind: fmt.Sprint(k), Value: float64(row)})
+		}
+		return notes
+	})
+	if got := len(f.storedNotes().Notes); got != 2*kinds {
+		t.Errorf("%d notes are stored, want the least and the greatest of %d kinds", got, kinds)
+	}
+}

@@ -61,10 +61,17 @@ func OfLease(name string) (label, source string) {
 	}
 	for _, s := range suffixes {
 		if base, ok := strings.CutSuffix(name, s[0]); ok {
-			if s[0] == "_diff" || s[0] == "_ratio" { // the model compares means
+			isTotal := Lease[base].Unit != "" && Lease[base].Unit != "%"
+			if isTotal && (s[0] == "_diff" || s[0] == "_ratio") { // the model compares means
 				base += "_per_trial"
 			}
 			label, source = OfLease(base)
+			switch words, unit := Split(label); {
+			case s[0] == "_ratio":
+				label = words
+			case s[0] == "_diff" && unit == "%":
+				label = Join(words, "percentage points")
+			}
 			return Suffixed(label, s[0]), source
 		}
 	}

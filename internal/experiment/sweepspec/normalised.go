@@ -17,24 +17,40 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// WithNormalised adds those of the named columns that are a ratio to the baseline, a family's rate per million writes,
-// or the running total of time steps. It ignores other names. They follow from other columns and their limits, so
-// stored tables can have them too. unfiltered, which may be empty, has the baselines that f has lost.
+// WithNormalised adds those of the named columns that are a ratio to the baseline, a difference of aborts or of a rate
+// per write, a family's rate per million writes, or the running total of time steps. It ignores other names. They
+// follow from other columns, their limits and their notes, so stored tables can have them too. unfiltered, which may be
+// empty, has the baselines that f has lost.
 func WithNormalised(f, unfiltered frame.Frame, names ...string) (_ frame.Frame, err error) {
 	for _, name := range names {
 		name = strings.TrimSuffix(strings.TrimSuffix(underscored(name), "_low"), "_high")
-		switch sources := QuotientSources(f, name); {
-		case slices.ContainsFunc(f.Columns(), func(column string) bool { return sameName(column, name) }):
-		case sources != nil && strings.HasSuffix(name, perMillion):
-			f, err = withPerMillion(f, name, sources[0])
-		case sources != nil:
-			f, err = withRatio(f, unfiltered, name, sources)
-		case name == rowinfo.RunningTotal:
-			f, err = withAppliedTotal(f, name)
-		}
-		if err != nil {
+		if f, err = withComputed(f, unfiltered, name); err != nil {
 			return f, fmt.Errorf("cannot compute %s: %w", name, err)
 		}
+	}
+	return f, nil
+}
+
+// withComputed is WithNormalised for one estimate.
+func withComputed(f, unfiltered frame.Frame, name string) (_ frame.Frame, err error) {
+	if slices.ContainsFunc(f.Columns(), func(column string) bool { return sameName(column, name) }) {
+		return f, nil
+	}
+	if measure := compared(name); measure != name {
+		unfiltered, _ = withDifference(unfiltered, frame.Frame{}, measure) // f reports any baseline that it lacks
+		if f, err = withDifference(f, unfiltered, measure); err != nil {
+			return f, err
+		}
+	}
+	switch sources := QuotientSources(f, name); {
+	case sources != nil && strings.HasSuffix(name, perMillion):
+		return withPerMillion(f, name, sources[0])
+	case sources != nil:
+		return withRatio(f, unfiltered, name, sources)
+	case name == abortsPerTrial:
+		return withAbortsPerTrial(f)
+	case name == rowinfo.RunningTotal:
+		return withAppliedTotal(f, name)
 	}
 	return f, nil
 }
@@ -90,11 +106,12 @@ func withEstimates(f frame.Frame, like frame.Column, all []estimate, sources ...
 		c := frame.ColumnOf(like.Name+end, all, part).WithLabel(colname.Suffixed(like.Label(), end))
 		f = frame.Must(f.With(c.WithMeta(like.Meta).WithRole(role)))
 	}
-	columns := sliceutil.Map(sources, func(name string) frame.Column { return frame.Must(f.Column(name)) })
+	columns := evidence.Columns(evidence.Without(frame.Must(f.Select(sources...)), evidence.Correlation,
+		evidence.MeanSquare))
 	return f.WithNotes(func(row int) (notes []frame.Note) {
 		for i, c := range columns {
 			for _, n := range c.Notes(row) {
-				if n.Kind == evidence.Horizon && role.BaselineColumn != "" {
+				if n.Kind == evidence.Horizon && role.BaselineColumn != "" && role.Kind != frame.RoleDifference {
 					continue // the baseline was cut too, so the size of the bias does not hold for their ratio
 				}
 				if n.Effect == frame.NoteBounds {

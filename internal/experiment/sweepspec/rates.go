@@ -30,10 +30,12 @@ var conversions = []conversion{
 }
 
 // WithRates adds those of the named columns that are a counter's rate per write, million writes, hour or year, with
-// their limits. It ignores every other name, and a rate whose sources the table lacks.
+// their limits. The name of a rate's difference or ratio adds that rate. It ignores every other name, and a rate whose
+// sources the table lacks.
 func WithRates(f frame.Frame, names ...string) frame.Frame {
 	for _, name := range names {
 		name = strings.TrimSuffix(strings.TrimSuffix(strings.ReplaceAll(name, "-", "_"), "_low"), "_high")
+		name = compared(name)
 		if hasColumn(f, name) {
 			continue
 		}

@@ -17,31 +17,25 @@ func withRatio(f, unfiltered frame.Frame, name string, sources []string) (frame.
 	ratios, differences := estimatesOf(f, sources[0]), estimatesOf(f, sources[1])
 	difference := frame.Must(f.Column(sources[1]))
 	role := difference.Role()
-	if ratios == nil || differences == nil || !hasColumn(f, role.BaselineColumn) {
-		return f, errors.New("it needs the mean and its difference to one baseline, both with limits")
+	baselines, err := baselinesOf(f, unfiltered, sources[0], sources[1])
+	if err != nil {
+		return f, err
 	}
-	parameters := parametersOf(f, role.BaselineColumn)
-	if role.BaselineColumn == "algorithm" && distinctRows(f, "algorithm", "n") == distinctRows(f, "algorithm") {
-		parameters = parametersOf(f, "algorithm", "n") // each algorithm may have its own default
-	}
-	baselines := baselinesIn(sources, parameters, unfiltered, f)
-	keys, baseline := rowKeys(f, sources[1], parameters), rowinfo.BaselineOf(f, sources[1])
+	baseline := rowinfo.BaselineOf(f, sources[1])
 	remark := frame.Note{Kind: evidence.Remark, Text: "Ratios are relative to " + baseline.Name, InCaption: true}
 	unbounded := evidence.Caveat{Fact: "the baseline may be 0, so the ratio has no finite limit",
 		Remedy: "compare the _diff columns"}
 	notes := slices.Repeat([][]frame.Note{{remark}}, f.Rows())
 	for row, a := range ratios {
-		b, found := baselines[keys[row]]
+		b := baselines[row].estimate
 		switch {
 		case baseline.Rows[row] && !math.IsNaN(a.value):
 			ratios[row] = estimate{1, 1, 1}
-		case !found:
-			return f, fmt.Errorf("a row lacks its baseline, %s; select the ratio before removing rows", baseline.Name)
 		case b.low <= 0:
 			ratios[row] = a.over(b)
 			notes[row] = append(evidence.CaveatNotes(unbounded), remark)
-		case evidence.OfKind(difference.Notes(row), evidence.Tails) != nil: // the limits also cover unsampled causes
-			ratios[row] = a.over(b)
+		case evidence.OfKind(difference.Notes(row), evidence.Tails, evidence.Unpaired) != nil:
+			ratios[row] = a.over(b) // such limits do not show the correlation; rare ones also cover unsampled causes
 		default:
 			ratios[row] = pairedRatio(a, b, differences[row])
 		}
@@ -62,22 +56,45 @@ func distinctRows(f frame.Frame, columns ...string) int {
 	return 0
 }
 
-// baselinesIn returns the means of the baselines in some tables, by [rowKeys].
-func baselinesIn(sources, parameters []string, tables ...frame.Frame) map[string]estimate {
-	baselines := map[string]estimate{}
-	for _, f := range tables {
-		means := estimatesOf(f, sources[0])
-		if _, err := f.Select(slices.Concat(parameters, sources)...); err != nil || means == nil {
+// A baselineMean is the estimate in a baseline's row.
+type baselineMean struct {
+	estimate
+	isExact bool // it is 0 by construction
+}
+
+// baselinesOf returns a mean in the baseline of each row of f. The column difference says which rows are baselines.
+func baselinesOf(f, unfiltered frame.Frame, mean, difference string) ([]baselineMean, error) {
+	varied := frame.Must(f.Column(difference)).Role().BaselineColumn
+	if rateOf(f, mean) == nil || rateOf(f, difference) == nil || !hasColumn(f, varied) {
+		return nil, errors.New("it needs the mean and its difference to one baseline, both with limits")
+	}
+	parameters := parametersOf(f, varied)
+	if varied == "algorithm" && distinctRows(f, "algorithm", "n") == distinctRows(f, "algorithm") {
+		parameters = parametersOf(f, "algorithm", "n") // each algorithm may have its own default
+	}
+	byKey := map[string]baselineMean{}
+	for _, table := range []frame.Frame{unfiltered, f} {
+		means := estimatesOf(table, mean)
+		if _, err := table.Select(append([]string{difference}, parameters...)...); err != nil || means == nil {
 			continue
 		}
-		isBaseline := rowinfo.BaselineOf(f, sources[1]).Rows
-		for row, key := range rowKeys(f, sources[1], parameters) {
+		isBaseline, c := rowinfo.BaselineOf(table, difference).Rows, frame.Must(table.Column(mean))
+		for row, key := range rowKeys(table, difference, parameters) {
 			if isBaseline[row] {
-				baselines[key] = means[row]
+				byKey[key] = baselineMean{means[row], evidence.IsExact(c, row)}
 			}
 		}
 	}
-	return baselines
+	var baselines []baselineMean
+	for _, key := range rowKeys(f, difference, parameters) {
+		b, found := byKey[key]
+		if !found {
+			return nil, fmt.Errorf("a row lacks its baseline, %s; select the column before removing rows",
+				rowinfo.BaselineOf(f, difference).Name)
+		}
+		baselines = append(baselines, b)
+	}
+	return baselines, nil
 }
 
 // pairedRatio returns a/b, given their difference d on the same seeds. As in Fieller's theorem, r is a limit if the

@@ -59,8 +59,15 @@ func figuresOf(rare bool) (all []string) {
 		if weighted || !rare {
 			all = append(all, name)
 		}
+		if limit, ok := strings.CutPrefix(name, "abort_pct"); ok {
+			all = append(all, "abort_pct_diff"+limit, "abort_pct_ratio"+limit)
+			if !rare {
+				all = append(all, "aborted_diff"+limit, "aborted_ratio"+limit)
+			}
+		}
 		if counter, limit, ok := strings.Cut(name, "_per_trial"); ok {
-			for _, unit := range []string{"_per_write", "_per_million", "_per_hour", "_per_year", "_ratio"} {
+			for _, unit := range []string{"_per_write", "_per_million", "_per_hour", "_per_year", "_ratio",
+				"_per_write_diff", "_per_write_ratio", "_per_million_diff", "_per_million_ratio"} {
 				all = append(all, counter+unit+limit)
 			}
 			if rare && limit == "" {

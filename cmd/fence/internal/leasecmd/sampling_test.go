@@ -270,3 +270,15 @@ func TestInterruptedRareSamplingShowsTheCompletedTrials(t *testing.T) {
 	}
 	Mentions(t, Interrupt(t, Words("lanes"+OneLongPause+"--sampling rare")...).Errors, "nothing to show")
 }
+
+func TestAGridComparesAbortsAndRatesPerWrite(t *testing.T) {
+	const line = "grid --vary lease=3s,4s --vary margin=0s,1s --postures check --versus margin:0s --trials 50 --heat "
+	for _, measure := range []string{"aborted", "abort_pct", "unlocked_applied_per_million"} {
+		f := csvOf(t, MustRun(t, Words(line+measure+"_ratio -f csv")...))
+		got, want := numberIn(t, f, measure+"_ratio", 3), numberIn(t, f, measure, 3)/numberIn(t, f, measure, 2)
+		if !(math.Abs(got/want-1) < 1e-6) {
+			t.Errorf("%s_ratio is %g, want %g", measure, got, want)
+		}
+		Mentions(t, MustRun(t, Words(line+measure+"_diff -f heat")...), measure+"_diff, ")
+	}
+}
