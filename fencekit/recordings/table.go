@@ -1,23 +1,37 @@
 package recordings
 
 import (
+	"bufio"
 	"cmp"
+	"errors"
+	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"fence/fencekit/dist"
 	"fence/fencekit/internal/durationtable"
 	"fence/internal/input/textfile"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 	"fence/internal/usererr"
 )
 
 // readTable reads a table for [Stops], with its counts, buckets and times.
 func (r *reading) readTable(from io.Reader, recorded time.Duration) error {
-	t, err := durationtable.Read(from, r.Name,
+	buffered := bufio.NewReaderSize(from, 64<<10)
+	start, err := buffered.Peek(buffered.Size())
+	if err != nil && !errors.Is(err, io.EOF) {
+		return fmt.Errorf("recording: %s: %w", r.Name, err)
+	}
+	head := string(start)
+	t, err := durationtable.Read(buffered, r.Name,
 		durationtable.Options{Column: r.Column, Comment: r.ReadComment, MayBeEmpty: r.role == outages,
 			Pauses: r.role == pauses})
+	if err != nil && logLine.MatchString(head) {
+		err = r.unknownLog(head)
+	}
 	if err != nil {
 		return usererr.Op("").Errorf("%v%w", usererr.Words{Go: "recording: "}, err)
 	}
@@ -46,6 +60,23 @@ func (r *reading) readTable(from io.Reader, recorded time.Duration) error {
 		r.placeUptimes()
 	}
 	return nil
+}
+
+// logLine matches a text whose first line has a time of day and then a phrase, which no header of a table has.
+var logLine = lazyregexp.New(`^[^#{\n]*\d:\d\d:\d\d.*\pL \pL+ \pL`)
+
+// unknownLog returns the error for a log in no known format. Its example is the longest duration in a line about stops.
+func (r *reading) unknownLog(head string) error {
+	var longest time.Duration
+	for line := range strings.Lines(head) {
+		for m := range mentions(line) {
+			if m.length() > longest && stopNames.MatchString(line) {
+				longest = m.length()
+			}
+		}
+	}
+	return fmt.Errorf("%s is a log in an unknown format. Give its %s as a table, or the longest as a duration, "+
+		"as in --%[2]s %v", r.Name, r.role, cmp.Or(longest, 45*time.Second))
 }
 
 // splitBySource gives each pod or host of a table a reading of its own. That needs times on one clock: only they show
