@@ -50,9 +50,7 @@ hints:
       before: 100ms # a leader that wakes up logs it too, together with the loss
   unknown:
     - line: message with higher term from
-      means: >-
-        Another member had begun a newer term, and no line says why. Either the leader was paused, or the other member
-        came back from a partition.
+      means: Another member had begun a newer term, and no line says why.
 
 news:
   - line: 'raft.node: * lost leader {leader} at term'

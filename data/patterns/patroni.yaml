@@ -107,15 +107,15 @@ reasons:
     - line: cannot be a real primary in a standby cluster
       means: The cluster was configured as a standby cluster, so the demotion was intended.
       after: 1m
-  unknown: # the DCS answered, and Patroni gives up without waiting for retry_timeout
+  unknown: # the DCS answered with an error
     - line: 'rest.ApiException: (401)'
       means: The Kubernetes API refused a request with "401 Unauthorized". Longer timeouts do not help against that.
       remedy: Check that the token of the pod's service account is still valid.
     - line: 'rest.ApiException: (403)'
-      means: The Kubernetes API refused a request with "403 Forbidden". Longer timeouts do not help against that.
+      means: The Kubernetes API refused a request with "403 Forbidden". Patroni retries that only from 4.1.1 on.
       remedy: Check that the pod's service account may still patch Patroni's endpoints or config maps.
     - line: 'ERROR: Permission denied'
-      means: The Kubernetes API refused a request with "Permission denied". Longer timeouts do not help against that.
+      means: The Kubernetes API refused a request with "Permission denied". Patroni retries that only from 4.1.1 on.
       remedy: Check that the pod's service account may still patch Patroni's endpoints or config maps.
     - line: Unexpected error from Kubernetes API
       means: >-
@@ -135,11 +135,6 @@ hints:
     - line: 'Got response from {check} */failsafe: <' # an error page
       means: Failsafe mode is on, but {check} answered the failsafe check with an error.
       remedy: Find out why the DCS did not answer, and check that {check} has loaded the failsafe setting.
-  unknown:
-    - line: failed to update leader lock
-      means: >-
-        Its update of the leader lock failed. Either the DCS did not answer within retry_timeout, or the lock was no
-        longer its own.
 remedies:
   lock service unreachable:
     - Find out why the DCS did not answer. Begin with its log and the latency of its disk.

@@ -51,21 +51,21 @@ type collector struct {
 	lastRole     entry // the last line with a role
 }
 
-// collect stores the evidence of a line, if it has any. Raw is its whole message.
-func (s *scanner) collect(raw string, text *plainText, e entry, from *source) {
+// collect stores the evidence of a line, and reports whether it has any. Raw is its whole message.
+func (s *scanner) collect(raw string, text *plainText, e entry, from *source) bool {
 	x := exhibit{writer: from.writer, number: e.number, inner: e.inner, outer: e.outer}
 	var found bool
 	if x.sign, found = signOf(s.programsOf(from), text); !found {
 		found = s.findStall(raw, text.text, &x)
 	}
 	if !found || x.kind == stallSign && x.length < shortestStall {
-		return
+		return false
 	}
 	if x.inner == (lineTime{}) && x.outer == (lineTime{}) {
 		last := s.lastRole
 		if last.writer != x.writer || last.Patterns != x.patterns || x.number-last.number > traceReach {
 			x.writer.undated = x.writer.undated || x.program == ""
-			return
+			return false
 		}
 		x.inner, x.outer = last.inner, last.outer
 	}
@@ -78,6 +78,7 @@ func (s *scanner) collect(raw string, text *plainText, e entry, from *source) {
 	if len(s.exhibits) >= max(s.limit, manyExhibits) {
 		s.thin()
 	}
+	return true
 }
 
 // findStall looks for a line of a garbage collector, a pause monitor or etcd.

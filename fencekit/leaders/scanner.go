@@ -66,6 +66,7 @@ type source struct {
 	programs           []*Patterns // whose lines still matter; nil for all
 	chatter            int         // lines of a secondary program in a row that show only that it runs
 	timed              bool        // some line so far had a time
+	errors             errorFinder
 }
 
 // A scanner reads one file.
@@ -92,7 +93,7 @@ const (
 
 func newScanner(file, host string, programs []*Patterns, columns envelope.Columns) *scanner {
 	stallPhrases := new(recordings.StallFinder).Phrases()
-	phrases := slices.Clone(stallPhrases)
+	phrases := slices.Concat(stallPhrases, errorPhrases)
 	for _, p := range programs {
 		phrases = append(phrases, p.phrases()...)
 	}
@@ -127,7 +128,12 @@ func (s *scanner) take(raw envelope.Line) error {
 	e.writer = from.writer
 	var process string
 	e.prefix, process = prefixOf(s.programsOf(from), text.text)
-	s.collect(whole, text, e, from)
+	isEvidence := s.collect(whole, text, e, from)
+	if isEvidence && found.Patterns == nil {
+		from.errors.last = exhibit{} // a pattern explains more than an earlier error does
+	} else if x, ok := from.errors.take(whole, text, e, found.role); ok {
+		s.exhibits = append(s.exhibits, x)
+	}
 	if e.inner == (lineTime{}) && e.outer == (lineTime{}) {
 		err := s.untimed(found, raw, from.timed)
 		if err != nil && found.Secondary {

@@ -31,6 +31,9 @@ const (
 	suspensionSign signKind = "suspensions"   // the line of a loss shows only that the connection was lost
 	newsSign       signKind = "news"          // the line tells what happened to other hosts
 	stopSign       signKind = "stops serving" // the leader's service refuses clients from now on
+
+	// errorSign is an error beside a loss that no pattern matches. It is no key of a pattern file.
+	errorSign signKind = "errors"
 )
 
 var signKinds = []signKind{stallSign, reasonSign, hintSign, recoverySign, silenceSign, settingSign, effectSign,
