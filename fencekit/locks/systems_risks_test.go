@@ -178,6 +178,80 @@ func TestAdviceIsNeverMoreHopefulThanAPartition(t *testing.T) {
 	}
 }
 
+// pauseOverlaps reports whether a rival begins its work before a paused holder ends its own, in any of several runs.
+func pauseOverlaps(t *testing.T, system string, l renewal.Lease, job, pause time.Duration) bool {
+	const runs = 4
+	for i := range time.Duration(runs) {
+		at, work := 2*l.Retry+(i+1)*l.Retry/runs-50*time.Millisecond, 100*time.Hour
+		if job > 0 {
+			at, work = (i+1)*job/(runs+1), job
+		}
+		knobs := fmt.Sprintf("%s P1.start=0s start=100ms tries=0 work=%v until=%v delay=1ms P1.pause-at=%v P1.pause=%v",
+			knobsOf(&l), work, max(at, job)+pause+5*time.Second, at, pause)
+		if l.Redlock {
+			knobs += " look=1s"
+		}
+		if count(run(t, system, 3, uint64(i+1), knobs), "both_held") > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// warnsOfPause is like warns, but ignores the risk of a partition, which most systems have with any settings.
+func (d deployment) warnsOfPause(risks lockspec.Risks) bool {
+	return slices.ContainsFunc(risks, func(r lockspec.Risk) bool {
+		return r.Mark != "" && slices.Contains([]string{"pause", "long-job", d.risk}, r.Name)
+	})
+}
+
+func TestTwoLeadersAgreesWithAPause(t *testing.T) {
+	draws := 16
+	if testenv.Short() {
+		draws = 1
+	} else if testenv.Long() {
+		draws = 200
+	}
+	for i, p := range renewal.Presets() {
+		t.Run(p.Name, func(t *testing.T) {
+			t.Parallel()
+			rng, marked := rand.New(rand.NewPCG(3, uint64(i))), 0
+			for range draws {
+				l, job := drawSettings(rng, p)
+				pause := time.Second + time.Duration(rng.Int64N(int64(2*l.Lasts))).Truncate(time.Second)
+				s := frame.Must(l.Survive(renewal.Fault{Pause: pause}))
+				rows := lockspec.Of(s).Rows
+				if checkPause(t, p.Name, l, job, pause, rows[0]) {
+					marked++
+				}
+				if s.Proposed != nil && checkPause(t, p.Name, *s.Proposed, job, pause, rows[1]) {
+					t.Errorf("a pause of %v outlasts the proposal %s", pause, s.Proposed.Phrase())
+				}
+			}
+			if marked == 0 && !testenv.Short() {
+				t.Error("no row was marked, so the test shows nothing")
+			}
+		})
+	}
+}
+
+// checkPause compares the risks of a row with runs in both directions, and reports whether the pause is among them.
+func checkPause(t *testing.T, system string, l renewal.Lease, job, pause time.Duration, risks lockspec.Risks) bool {
+	for _, d := range deployments(system) {
+		if !d.warnsOfPause(risks) && pauseOverlaps(t, system, d.runs(l), job, pause) {
+			t.Errorf("%s, %s: a pause of %v gives two leaders, but the risks are %q", d.risk, l.Phrase(), pause,
+				risks.Names())
+		}
+	}
+	// The mark is for the worst moment and the fastest rival, which a few runs may miss.
+	slack := l.Retry + l.Delay + 2*cmp.Or(l.Look.Max(), 3*l.Retry) + 2*time.Second
+	_, isMarked := named(risks, "pause")
+	if isMarked && !pauseOverlaps(t, system, inForce(l), job, pause+slack) {
+		t.Errorf("%s: a pause of %v is marked, but even %v more gives no two leaders", l.Phrase(), pause, slack)
+	}
+	return isMarked
+}
+
 // checkRow returns the number of deployments in which the settings have two leaders.
 func checkRow(t *testing.T, system string, l renewal.Lease, job time.Duration, risks lockspec.Risks) (overlaps int) {
 	for _, d := range deployments(system) {

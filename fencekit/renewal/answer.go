@@ -114,11 +114,16 @@ func (a *Advice) notCounted() string {
 	if a.Lease.LimitsWork() && a.Lease.Work.IsZero() {
 		all = append(all, "work that takes more than "+Span(a.Lease.Section)+" (--section)")
 	}
-	if deadline := cmp.Or(a.Proposed, &a.Lease).Deadline; deadline > 0 && a.Longest >= deadline {
+	if cmp.Or(a.Proposed, &a.Lease).missesDeadline(a.Longest) {
 		all = append(all, "pauses during a renewal request")
 	}
 	all = append(all, "clock steps", "network faults that isolate the leader")
 	return "Fence did not count " + textutil.Join(all, "or") + "."
+}
+
+// missesDeadline reports whether a pause loses the lease if it begins during a renewal request.
+func (l *Lease) missesDeadline(pause time.Duration) bool {
+	return l.Deadline > 0 && pause >= l.Deadline
 }
 
 func (a *Advice) notConsidered() string {
@@ -224,6 +229,9 @@ func (a *Advice) unproven() string {
 		if len(a.pauses.records) == 1 { // of several recordings, the shortest may decide
 			recorded = "covers only " + Span(a.Over)
 		}
+	}
+	if a.Proposed.missesDeadline(a.Longest) {
+		survived += ", unless a pause begins during a renewal request"
 	}
 	if !a.tooShort() {
 		return survived + ". The recording may be incomplete, so it cannot show that they meet the target."

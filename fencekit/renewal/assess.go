@@ -30,7 +30,7 @@ func (c concern) candidate(label string, l *Lease) candidate {
 }
 
 func (c concern) proposal(l *Lease) candidate {
-	return candidate{lease: l, risks: c.candidate("the proposed settings", l).risks, isProposal: true}
+	return candidate{lease: l, risks: c.candidate("the proposal", l).risks, isProposal: true}
 }
 
 func (c candidate) isUnsafe() bool { return c.risks != nil && c.risks[0].Severity == lockspec.Unsafe }

@@ -75,6 +75,7 @@
 //     period stays a second below the lease, including the wait for the release with ReleaseOnCancel.
 //   - A lease shorter than the current one is proposed only from a recording of pauses that is long enough and free of
 //     doubts. For a lease that is never renewed, the job durations decide instead.
+//   - With recorded pauses, Patroni's ttl includes the 5 s by which its watchdog fires early.
 //   - If --section is one duration and is too long, the proposed limit is at least twice that, where the system allows
 //     it.
 //

@@ -72,8 +72,8 @@ func (a *Advice) Frame() (frame.Frame, error) {
 func withRisks(f frame.Frame, a *lockspec.Assessment) (frame.Frame, error) {
 	f, err := f.With(frame.ColumnOf("risks", a.Rows, lockspec.Risks.Names).
 		WithMeta(frame.Meta{Meaning: "the risks of the option, as severity:name; the worst comes first"}))
-	texts := sliceutil.Map(a.Rows, lockspec.Risks.Caveats)
-	for _, text := range a.Stated.Caveats() {
+	texts := sliceutil.Map(a.Rows, lockspec.Risks.Sentences)
+	for _, text := range a.Stated.Sentences() {
 		if !slices.Contains(slices.Concat(texts...), text) {
 			texts[0] = append(texts[0], text)
 		}

@@ -63,7 +63,8 @@ const (
 // risks returns all risks of the settings as they were given, the worst first.
 func (l *Lease) risks(c concern) []risk {
 	g, changes := l.granted()
-	all := slices.Concat(l.cutOffRisks(&g), g.jobRisks(), l.variantRisks(&g, c), l.workerRisks(&g, c))
+	all := slices.Concat(l.cutOffRisks(&g), g.jobRisks(), g.pauseRisks(c), l.variantRisks(&g, c),
+		l.workerRisks(&g, c))
 	add := func(name string, severity lockspec.Severity, text, remedy string) {
 		all = append(all, risk{Risk: lockspec.Risk{Name: name, Severity: severity, Text: text, Remedy: remedy}})
 	}
@@ -77,6 +78,9 @@ func (l *Lease) risks(c concern) []risk {
 		r := lockspec.Risk{Name: outsideLimitRisk, Severity: lockspec.MayLose, Text: limit.text, Remedy: limit.remedy}
 		if limit.otherwise == 0 || c.harm(&g, g.scaled(limit.otherwise)) != "" {
 			r.Requires = limit.requires
+		}
+		if limit.otherwise > 0 && c.outlasts(g.scaled(limit.otherwise)) && !c.outlasts(&g) {
+			r.Severity, r.Mark = lockspec.MayOverlap, "server limit"
 		}
 		all = slices.Insert(all, 0, risk{Risk: r}) // it decides whether the lease survives
 	}
@@ -104,7 +108,7 @@ func (l *Lease) risks(c concern) []risk {
 // cutOffRisks returns the risk that a holder whose renewals get no answer works until its lease ends, if there is one.
 // g has the settings in force.
 func (l *Lease) cutOffRisks(g *Lease) []risk {
-	r := risk{Risk: lockspec.Risk{Name: "cut-off", Severity: lockspec.NeedsFence, Mark: "if cut off",
+	r := risk{Risk: lockspec.Risk{Name: "cut-off", Severity: lockspec.NeedsFence, Mark: "cut off",
 		Text: "If the holder is cut off, no timeout prevents two leaders.", Remedy: useAFence,
 		Detail: seeFenceGuide}}
 	switch job := g.longestHold(); {
@@ -166,13 +170,55 @@ func fenceOrLimit(setting string, job time.Duration) string {
 	return "Use a fence, or a " + setting + " above " + Seconds(job) + "."
 }
 
-// workerRisks returns the risk that the lease expires in a pause while another process does the work, if there is one.
-func (l *Lease) workerRisks(g *Lease, c concern) []risk {
-	spare := min(l.Lasts-l.Retry, g.Lasts-g.Retry) // an old version does not correct the settings
-	if l.rules().worker == "" || c.pause <= max(0, spare) {
+// outlasts reports whether the lease can expire because of the pause, while its holder has work left. A job that is
+// too long without any pause is a risk of its own.
+func (c concern) outlasts(l *Lease) bool {
+	job := max(l.Section, l.Work.Max())
+	hold := l.longestHold()
+	if c.rates && l.hasExampleJob && !l.Served { // the rates are for that job
+		hold = job
+	}
+	limit := l.valid()
+	if l.Retry > 0 {
+		limit = max(l.outlives(l.worstMoment()), limit-hold)
+	} else if job < limit {
+		limit -= job
+	}
+	if job < l.MaxSection {
+		limit = min(limit, l.MaxSection-job)
+	}
+	return c.pause > 0 && c.pause >= limit
+}
+
+// pauseRisks returns the risk that the holder wakes up beside its successor, if there is one. Even a client that
+// notices the loss at once cannot recall a write that it had begun.
+func (l *Lease) pauseRisks(c concern) []risk {
+	if !c.outlasts(l) {
 		return nil
 	}
-	r := risk{claim: "if " + l.rules().worker + " keeps running in the pause, " + twoLeaders,
+	r := risk{claim: "the pause allows two leaders", Risk: lockspec.Risk{Name: "pause",
+		Severity: lockspec.NeedsFence, Mark: "pause", Remedy: useAFence, Detail: seeFenceGuide}}
+	if c.rates {
+		r.claim = "the longest pause allows two leaders"
+	}
+	if l.rules().worker != "" { // the worker is the store, so the guide does not apply
+		r.Detail = "The fence for " + l.rules().worker + " is synchronous_mode_strict or a watchdog."
+	}
+	return []risk{r}
+}
+
+// workerRisks returns the risk of a pause for a lease whose work is done by another process, if there is one.
+func (l *Lease) workerRisks(g *Lease, c concern) []risk {
+	spare := min(l.Lasts-l.Retry, g.Lasts-g.Retry) // an old version does not correct the settings
+	margin := l.rules().watchdogMargin
+	if l.rules().worker == "" || c.pause <= max(0, spare-margin) {
+		return nil
+	}
+	if c.pause <= spare {
+		return []risk{{claim: "a watchdog can reset the machine in the pause", Risk: lockspec.Risk{Name: "watchdog",
+			Severity: lockspec.MayLose, Remedy: "Add its safety_margin of " + Seconds(margin) + " to the ttl."}}}
+	}
+	r := risk{claim: "if " + l.rules().worker + " keeps running, two can lead",
 		Risk: lockspec.Risk{Name: "worker-runs-on", Severity: lockspec.MayOverlap, Mark: "no watchdog",
 			Remedy: "Use a watchdog."}}
 	if c.pause < longest {

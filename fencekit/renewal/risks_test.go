@@ -1,6 +1,7 @@
 package renewal
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -45,7 +46,7 @@ func TestRisksOfOneFault(t *testing.T) {
 		{"patroni", timed(30, 1, 10), Fault{Pause: 2 * second}, false,
 			[]string{"changed:not-as-given may-lose:old-patroni", ""}},
 		{"etcd", timed(10, 0, 7), Fault{Pause: 4 * second}, false,
-			[]string{cutOff + " may-lose:other-client", cutOff + " may-lose:other-client"}},
+			[]string{cutOff + " needs-fence:pause may-lose:other-client", cutOff + " may-lose:other-client"}},
 		{"kafka", defaults, Fault{Outage: time.Minute}, false,
 			[]string{cutOff, cutOff + " may-lose:consumer-protocol"}},
 		{"kafka", job(time.Minute), Fault{}, true, []string{cutOff + " may-lose:whole-poll"}},
@@ -54,15 +55,20 @@ func TestRisksOfOneFault(t *testing.T) {
 		{"redlock", job(9 * second), Fault{}, false,
 			[]string{"unsafe:long-job may-overlap:lost-keys", "may-overlap:lost-keys"}},
 		{"shedlock", timed(60, 0, 0), Fault{Pause: 90 * second}, false,
-			[]string{"may-overlap:clock-ahead may-lose:example-job"}},
+			[]string{"needs-fence:pause may-overlap:clock-ahead may-lose:example-job"}},
 		{"redlock", timed(1, 0, 0), Fault{Pause: 2 * second}, false,
-			[]string{"may-overlap:lost-keys may-lose:example-job"}},
+			[]string{"needs-fence:pause may-overlap:lost-keys may-lose:example-job"}},
+		// A pause can begin one retry period after a renewal. A shorter one only misses the deadline.
+		{"kubernetes", timed(23, 10, 2), Fault{Pause: 21 * second}, false, []string{"needs-fence:pause", release}},
+		{"kubernetes", timed(23, 10, 2), Fault{Pause: 20 * second}, false, []string{"", release}},
+		{"zookeeper", defaults, Fault{Pause: time.Minute}, false, []string{"needs-fence:pause may-overlap:error-policy",
+			"may-overlap:outside-limit may-overlap:error-policy"}},
 		// A shorter lease must not need a fence if the current one does not.
 		{"redisson", job(25 * second), Fault{Pause: 15 * second}, true, []string{kept + lostKeys, kept + lostKeys}},
 		{"dynamodb", func(l *Lease) { l.Lasts, l.Section = 122*second, 120*second }, Fault{}, true, []string{kept}},
 		// ZooKeeper cuts the ttl to 40 s, and the pause can begin 10 s after a renewal.
 		{"patroni", timed(100, 10, 10), Fault{Pause: 45 * second}, false, []string{onZooKeeper, onZooKeeper}},
-		{"patroni", timed(100, 10, 10), Fault{Pause: 30 * second}, false, []string{"", onZooKeeper}},
+		{"patroni", timed(100, 10, 10), Fault{Pause: 29 * second}, false, []string{"", onZooKeeper}},
 	} {
 		l := preset(t, c.system)
 		c.change(&l)
@@ -88,7 +94,7 @@ func TestRemediesAreComplete(t *testing.T) {
 		{"kafka", timed(45, 0, 3), 53 * second, "consumer.session.timeout.ms=60000", true},
 		{"kafka", timed(45, 0, 3), 53 * second, "consumer.max.session", false},
 		{"kafka", timed(45, 0, 3), 54 * second, "consumer.max.session.timeout.ms=61000", true},
-		{"zookeeper", timed(30, 0, 10), 70 * second, "SUSPENDED", true},
+		{"zookeeper", timed(30, 0, 10), 70 * second, "Keep the default", true},
 		{"sqs", job, 0, "longer lease", false},
 	} {
 		l := preset(t, c.system)
@@ -166,13 +172,16 @@ func TestRisksOfRecordings(t *testing.T) {
 		says    []string // the numbers that the warnings must have
 	}{
 		// The pause of 35 s can begin one loop_wait after a renewal.
-		{"patroni", timed(30, 10, 10), "may-overlap:worker-runs-on", []string{" 15 s with your"}},
-		{"patroni", timed(20, 2, 16), "may-overlap:worker-runs-on changed:not-as-given", []string{" 31 s with your"}},
+		{"patroni", timed(30, 10, 10), "needs-fence:pause may-overlap:worker-runs-on", []string{" 15 s with your"}},
+		{"patroni", timed(20, 2, 16), "needs-fence:pause may-overlap:worker-runs-on changed:not-as-given",
+			[]string{" 31 s with your"}},
 		// ZooKeeper cuts the ttl to 40 s, which that pause can outlast.
-		{"patroni", timed(60, 10, 10), "may-overlap:on-zookeeper", []string{"=60000", "PostgreSQL"}},
+		{"patroni", timed(60, 10, 10), "may-overlap:on-zookeeper", []string{"=60000"}},
 		// Each row needs twice its deadline, the retry period and one more second.
-		{"kubernetes", timed(15, 10, 2), "may-overlap:release-on-cancel", []string{" 23 s", " 10 s", " 43 s"}},
-		{"kubernetes", func(l *Lease) { l.ClientOption = "release-on-cancel" }, "unsafe:cut-off",
+		{"kubernetes", timed(15, 10, 2), "needs-fence:pause may-overlap:release-on-cancel",
+			[]string{" 23 s", " 10 s", " 43 s"}},
+		{"kubernetes", func(l *Lease) { l.ClientOption = "release-on-cancel" },
+			"unsafe:cut-off needs-fence:pause may-overlap:endless-release",
 			[]string{" 7 s with your", " 12 s with the option", "lease of 23 s", "at most 10 s"}},
 		{"sqs", func(l *Lease) { l.Work = dist.Must(dist.Parse("uniform(1m,40m)")) },
 			"needs-fence:long-job may-overlap:redelivery may-lose:waiting-job", []string{"2400 s"}},
@@ -186,5 +195,28 @@ func TestRisksOfRecordings(t *testing.T) {
 			t.Errorf("%s, %s: got %q, want %q; %q is missing from:\n%s",
 				c.system, l.Phrase(), got, c.current, missing, text)
 		}
+	}
+}
+
+func TestALeaseWithoutRenewalsGetsNoSettingOfARenewedOne(t *testing.T) {
+	for system, want := range map[string]string{
+		"redisson": "lock.lock(80000, TimeUnit.MILLISECONDS);", "etcd": "", "consul": "", "zookeeper": "",
+	} {
+		l := preset(t, system)
+		timed(30, 0, 0)(&l)
+		l.Section = 40 * second
+		p := frame.Must(l.Survive(Fault{})).Proposed
+		if got := p.settingsLine(); got != cmp.Or(want, p.Phrase()) {
+			t.Errorf("%s: got %q", system, got)
+		}
+	}
+}
+
+func TestPatronisProposalLeavesTimeForItsWatchdog(t *testing.T) {
+	pauses := frame.Must(recordings.LoadPauses("a", holding("pause_s\n1\n24.1\n"), 2160*time.Hour))
+	q := Question{Lease: preset(t, "patroni"), WriteEvery: second, Stops: []recordings.Stops{pauses}, Target: 1}
+	// The watchdog goes unfed for loop_wait plus the pause, and fires 5 s before the ttl ends.
+	if p := frame.Must(q.answer(20000)).Proposed; p.Lasts != 40*second {
+		t.Errorf("got %s, want a ttl of 40 s", p.Phrase())
 	}
 }

@@ -21,7 +21,7 @@ func (s *Survival) String() string {
 }
 
 // phrase names a fault, as in "an outage of 45 s", or else the job.
-func (s *Survival) phrase(f Fault, conjunction string) string {
+func (s *Survival) phrase(f Fault) string {
 	var parts []string
 	if f.Pause > 0 {
 		parts = append(parts, "a pause of "+timetext.Exact(f.Pause))
@@ -32,27 +32,29 @@ func (s *Survival) phrase(f Fault, conjunction string) string {
 	if parts == nil {
 		return "a " + s.Lease.jobName() + " of " + timetext.Exact(s.Lease.Section)
 	}
-	return textutil.Join(parts, conjunction)
+	return textutil.Join(parts, "or")
 }
 
 // verdict returns a clause on whether the current settings survive.
 func (s *Survival) verdict() string {
 	l, f := &s.Lease, s.fault
-	survives := "your settings survive " + s.phrase(f, "and")
+	survives := "your settings survive " + s.phrase(f)
 	if lockspec.Of(s).Corrected {
-		survives = "the corrected settings survive " + s.phrase(f, "and")
+		survives = "the corrected settings survive " + s.phrase(f)
 	}
 	switch {
 	case s.isOverview():
 		return l.takeoverTimes()
 	case !s.Survives && s.survives(l, f.kinds()...):
-		return "only corrected settings survive " + s.phrase(f, "and")
+		return "only corrected settings survive " + s.phrase(f)
 	case !s.Survives:
 		return "your settings can lose the lease in " + s.fatalFault()
 	case s.repeatsJob():
 		return "a job can run twice if the outage outlasts its retries"
 	case s.condition() != "":
 		return survives + " only if " + s.condition()
+	case s.isJobOnly() && l.needsRenewal():
+		return survives + ", if the lease is renewed"
 	case s.isJobOnly():
 		return survives + " without a fault"
 	case s.isHarmless() && l.Retry == 0:
@@ -61,6 +63,8 @@ func (s *Survival) verdict() string {
 		return "the job ends before an outage can end the lease"
 	case !s.survives(l, outageKinds...):
 		return survives + ", if " + f.kinds()[0].condition()
+	case l.suspends() && (f.Outage > 0 || f.Pause >= l.givesUp()-l.Retry):
+		return "the session survives " + s.phrase(f) + ", but work can stop"
 	}
 	return survives
 }
@@ -74,7 +78,7 @@ func (s *Survival) fatalFault() string {
 	if s.survivesOutage(&s.Lease, f.kinds()...) {
 		f.Outage = 0
 	}
-	return s.phrase(f, "or")
+	return s.phrase(f)
 }
 
 func ifClause(condition string) string {
@@ -104,15 +108,15 @@ func (s *Survival) introduction() string {
 	case s.Lease.reserve() > 0 && (s.isJobOnly() || s.repeatsJob() && s.fault.Pause == 0):
 		return "These settings allow twice that time:"
 	case s.Lease.reserve() > 0:
-		return "These settings allow twice that time, and survive " + s.phrase(s.fault, "and") + ":"
+		return "These settings allow twice that time, and survive " + s.phrase(s.fault) + ":"
 	case s.isJobOnly(), !isUnsafe && s.survives(&s.Lease, s.fault.kinds()...):
 		return "You need at least these settings:"
 	case isUnsafe && s.Survives:
-		return "They survive " + s.phrase(s.fault, "and") + ", but these values prevent two leaders:"
+		return "They survive " + s.phrase(s.fault) + ", but these values prevent two leaders:"
 	case isUnsafe:
-		return "To prevent that and survive " + s.phrase(s.fault, "and") + ", use at least these values:"
+		return "To prevent that and survive " + s.phrase(s.fault) + ", use at least these values:"
 	}
-	return "You need at least these settings, which leave no headroom:"
+	return "You need these settings, plus headroom:"
 }
 
 func (s *Survival) proposal() string {
@@ -151,6 +155,9 @@ func (s *Survival) proposal() string {
 func (l *Lease) alternative() string {
 	if !l.outlasted() || l.Section >= l.rules().longestLease() {
 		return ""
+	}
+	if l.rules().preset.Retry > 0 {
+		return "Or keep the lease, and let the client renew it. To test that, omit --retry."
 	}
 	if k := l.rules().keepAlive; k != nil {
 		lease := max(l.Lasts, k.shortest)

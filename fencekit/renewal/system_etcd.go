@@ -38,6 +38,7 @@ func etcd() *system {
 				l.Lasts = ttl
 			}
 		},
+		describes:   isRenewed,
 		paste:       one("concurrency.WithTTL(LEASE)", inSeconds),
 		tips:        "Do not set a timeout on the session's context: renewals stop when it ends.",
 		outageNote:  "Nothing is renewed while etcd has no leader, as in an election or without a majority.",

@@ -74,19 +74,20 @@ func kafkaLimit(l *Lease) outsideLimit {
 func consumerProtocol() variant {
 	const session, maxSession, heartbeat = 45 * second, 60 * second, 5 * second
 	return variant{
-		name: "consumer-protocol", when: "with group.protocol=consumer",
+		name: "consumer-protocol", when: "with group.protocol=consumer", mark: "new protocol",
 		change: func(s *system) {
 			s.grant = func(l *Lease, _ *lines) { l.Lasts, l.Retry = session, heartbeat }
 		},
 		remedy: func(l *Lease) string {
 			needed := l.Lasts + max(0, heartbeat-l.Retry)
-			text := "There, the brokers need group.consumer.session.timeout.ms=" + inMillis(needed)
+			text := "There, brokers need group.consumer.session.timeout.ms=" + inMillis(needed)
 			if needed > maxSession {
 				text += " and group.consumer.max.session.timeout.ms=" + inMillis(needed)
 			}
-			return text + "."
+			return text + " instead."
 		},
 		requires: "the group uses the classic protocol",
-		detail:   "With group.protocol=consumer, the brokers set a session of 45 s and a heartbeat of 5 s.",
+		detail: "With group.protocol=consumer, the brokers set a session of 45 s and a heartbeat of 5 s. " +
+			"The consumer then refuses session.timeout.ms and heartbeat.interval.ms.",
 	}
 }

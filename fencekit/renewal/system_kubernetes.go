@@ -23,12 +23,19 @@ func kubernetes() *system {
 		Token: noLeaseToken,
 	}
 	s.behavior.Measured = true
+	s.behavior.ApplyWith = "In Go, set LeaseDuration, RenewDeadline and RetryPeriod."
+	// Up to 0.30, release calls Update with context.TODO. library-go always sets a request timeout.
+	s.hazards = []hazard{{applies: func(l *Lease, _ concern) bool { return l.behavior().ReleasesFirst },
+		Risk: lockspec.Risk{Name: "endless-release", Severity: lockspec.MayOverlap, Mark: "before 0.31",
+			Text:   "Before client-go 0.31, the release can hang, so any lease allows two leaders.",
+			Remedy: "There, create the lock with NewFromKubeconfig, which sets a request timeout."}}}
 	s.variants = append(s.variants, variant{
 		name: "release-on-cancel", mark: "ReleaseOnCancel",
 		when:   "with ReleaseOnCancel, or in kube-scheduler", // makeLeaderElectionConfig always sets it
 		change: func(s *system) { releaseOnCancel(&s.behavior) },
 		detail: "With ReleaseOnCancel, a leader that is cut off works on while it tries to release the lease, for up " +
-			"to one more deadline. A request timeout, as in kube-scheduler, can halve that wait.",
+			"to one more deadline. A request timeout, as in kube-scheduler, can halve that wait. " +
+			"Before client-go 0.31, only such a timeout ends the wait, so no lease is long enough without one.",
 	})
 	return s
 }

@@ -29,7 +29,7 @@ func shedLock() *system {
 		keepAlive: provider,
 		hazards: []hazard{{Risk: lockspec.Risk{Name: "clock-ahead", Severity: lockspec.MayOverlap, Mark: "clock skew",
 			Text:   "If a node's clock is ahead, it takes the lock early, so two workers can run at once.",
-			Remedy: "With JDBC, call usingDbTime()."}}},
+			Remedy: "With JdbcTemplateLockProvider, call usingDbTime()."}}},
 		grant: func(l *Lease, _ *lines) {
 			if l.Retry == l.Lasts/time.Duration(provider.renewals) {
 				l.Renewals = provider.renewals

@@ -46,6 +46,7 @@ func zooKeeper() *system {
 		},
 		renewals: 3, longest: longestSession,
 		destination: "The session timeout goes into the code that creates the client.",
+		describes:   isRenewed,
 		rejects: func(l *Lease) string {
 			if l.Lasts > longestSession {
 				return "ZooKeeper cannot keep a session of " + Seconds(l.Lasts) + ": it overflows an int in the client."
@@ -53,9 +54,10 @@ func zooKeeper() *system {
 			return ""
 		},
 		shortest: func(*Lease) time.Duration { return 4 * time.Second },
-		hazards: []hazard{{Risk: lockspec.Risk{Name: "error-policy", Severity: lockspec.MayLose,
-			Text:   "By default, LeaderLatch and LeaderSelector give up at any disconnect.",
-			Remedy: "Use SessionConnectionStateErrorPolicy, and stop work at SUSPENDED to prevent two leaders."}}},
+		hazards: []hazard{{Risk: lockspec.Risk{Name: "error-policy", Severity: lockspec.MayOverlap,
+			Mark: "error policy", Text: "SessionConnectionStateErrorPolicy allows two leaders.",
+			Remedy: "Keep the default: LeaderLatch and LeaderSelector then give up at any disconnect.",
+			Detail: "With SessionConnectionStateErrorPolicy, your own listener must stop the work at SUSPENDED."}}},
 		tips: "Use the timeout that the client logs as negotiated. " +
 			"A disconnect may be logged two thirds of a timeout late, so add that time to the fault.",
 		needs: sessionLimit,

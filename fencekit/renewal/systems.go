@@ -47,6 +47,9 @@ type system struct {
 	// safeTTL returns the shortest safe lease, if the system has a rule for that.
 	safeTTL func(*Lease) time.Duration
 
+	// watchdogMargin is how long before the end of the lease a watchdog stops the worker.
+	watchdogMargin time.Duration
+
 	notices    time.Duration // how long a holder with a deadline goes on after a pause, if not for its deadline
 	worker     string        // the process that does the work, if another process holds the lease
 	relations  func(l *Lease, exceptions string, out *lines)

@@ -57,7 +57,11 @@ func (a *Advice) propose() *trial {
 			if today.keepsDeadline() && l.Deadline < today.Deadline {
 				return false
 			}
-			lost := a.try(l, samples).withOutages(unreachable).allLosses() // no other kind of outage loses more leases
+			tried := *l
+			if a.pauses.records != nil { // the remedy for pauses must not end the proposed lease early
+				tried.Lasts -= l.rules().watchdogMargin
+			}
+			lost := a.try(&tried, samples).withOutages(unreachable).allLosses() // no other kind of outage loses more leases
 			if !canShow {
 				return lost.most.sum == 0 && lost.exact <= a.Target
 			}

@@ -46,11 +46,10 @@ func (l *Lease) variantRisks(g *Lease, c concern) (all []risk) {
 		if harm != "" {
 			r.Requires = v.requires
 		}
-		if addsOverlap(v) {
+		// A fence covers the shorter lease too. A watchdog does not, since it goes by the lease that was asked for.
+		isCovered := c.outlasts(g) && (l.rules().worker == "" || other.Lasts >= g.Lasts)
+		if addsOverlap(v) || !v.asGiven && c.outlasts(&other) && !isCovered {
 			r.Severity, r.Mark, harm = lockspec.MayOverlap, v.mark, twoLeaders
-		} else if runsOn := l.workerRisks(&other, c); runsOn != nil && !v.asGiven && other.Lasts < g.Lasts {
-			// A watchdog is no remedy here, since it goes by the lease that was asked for.
-			r.Severity, r.Mark, harm = lockspec.MayOverlap, v.mark, runsOn[0].claim
 		}
 		if harm == "" {
 			continue

@@ -19,7 +19,7 @@ type Behavior struct {
 	Assumes     string // sentences on the client options that change the results of pauses and outages
 	FatalErrors string // a sentence on errors that end the lease at once, and are not modelled
 	TakeoverIf  string // a clause on what the time of a takeover assumes of the other clients
-	ApplyWith   string // a sentence on how to apply settings, if the obvious way silently fails
+	ApplyWith   string // a sentence on how to apply settings, if that is not obvious
 	MixedLeases string // a sentence on why two can lead if the replicas have different leases
 
 	// Option names a client option that changes the behavior, and Apply makes the change.

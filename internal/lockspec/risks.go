@@ -15,7 +15,7 @@ type Severity int
 // These are the severities, the worst first.
 const (
 	Unsafe     Severity = iota // the settings allow two leaders without a pause, and others would not
-	NeedsFence                 // likewise, but the remedy is a fence, because the holder is not stopped in time
+	NeedsFence                 // a holder that is cut off, paused or slow is not stopped in time
 	MayOverlap                 // two replicas can lead under a condition that the question does not settle
 	Changed                    // the answer does not use a value as it was given, or assumes one
 	MayLose                    // under a condition, the lease is lost sooner than the figures say
@@ -72,11 +72,6 @@ func (all Risks) Marks() string {
 
 // Sentences returns each risk with its remedy. An answer proposes settings, so even its saved forms need the remedies.
 func (all Risks) Sentences() []string { return sliceutil.Map(all, Risk.String) }
-
-// Caveats returns each risk in the form that package evidence reads: its text, and its remedy in a second line.
-func (all Risks) Caveats() []string {
-	return sliceutil.Map(all, func(r Risk) string { return r.Text + "\n" + textutil.Clause(r.Remedy) })
-}
 
 // Details returns the sentences that only the full forms show.
 func (all Risks) Details() string {

@@ -130,7 +130,7 @@ func optionListing(a *renewal.Advice) *document.Listing {
 			cells = append(cells, rateCells(o.StepDowns)[:cellsPerRate]...)
 		}
 		takeover := document.Cell{Text: renewal.Span(o.Leaderless)}
-		l.Rows = append(l.Rows, append(cells, takeover, marksCell(risksOf(a, o))))
+		l.Rows = append(l.Rows, append(cells, takeover, marksCell(risksOf(a, o), optionMarksWidth)))
 	}
 	return l
 }

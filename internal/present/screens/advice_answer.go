@@ -22,6 +22,9 @@ func AdviceAnswer(a *renewal.Advice) (answer, doubt string) {
 		if suspensions := a.Options[0].StepDowns.Estimate; suspensions > 0 {
 			doubt = "The holder is suspended about " + ratetext.Often(suspensions) + ", and then goes on. " + doubt
 		}
+		if a.Lease.Deadline > 0 && a.Longest >= a.Lease.Deadline {
+			doubt += " Pauses during a renewal request can lose it, and are not counted."
+		}
 	}
 	if unsafe := lockspec.Of(a).Headline; unsafe != "" {
 		return unsafe, strings.TrimSpace(answer + " " + doubt)

@@ -1,6 +1,7 @@
 package screens
 
 import (
+	"fmt"
 	"slices"
 
 	"fence/fencekit/frame"
@@ -15,10 +16,19 @@ import (
 // mostBriefRisks is how many risks a brief screen states, unless more of them are risks of two leaders.
 const mostBriefRisks = 3
 
+// These widths are what the figures of each table leave for the marks.
+const optionMarksWidth, survivalMarksWidth = 17, 24
+
 var marksColumn = document.Column{Head: "risk of\ntwo leaders", Left: true}
 
-func marksCell(risks lockspec.Risks) document.Cell {
-	return document.Cell{Text: risks.Marks(), Style: display.Yellow}
+// marksCell returns the worst marks that fit a width, and counts the others. The warnings state all of them.
+func marksCell(risks lockspec.Risks, width int) document.Cell {
+	marked := lockspec.Risks(sliceutil.Where(risks, func(r lockspec.Risk) bool { return r.Mark != "" }))
+	text := marked.Marks()
+	for n := len(marked) - 1; n > 0 && len(text) > width; n-- {
+		text = fmt.Sprintf("%s +%d", marked[:n].Marks(), len(marked)-n)
+	}
+	return document.Cell{Text: text, Style: display.Yellow}
 }
 
 // AddMarks adds a column with each row's conditions for two leaders, unless no row has any.

@@ -62,7 +62,7 @@ func Survival(s *renewal.Survival, f frame.Frame, command string) *document.Brie
 	listing.Columns = append(listing.Columns, marksColumn)
 	for i, row := range survivalCells(f) {
 		cells := sliceutil.Map(row, func(text string) document.Cell { return document.Cell{Text: text} })
-		listing.Rows = append(listing.Rows, append(cells, marksCell(assessment.Rows[i])))
+		listing.Rows = append(listing.Rows, append(cells, marksCell(assessment.Rows[i], survivalMarksWidth)))
 	}
 	b.Body = []document.Block{settingLines(s.Proposed), risks, listing}
 	b.Scrolls = !b.FitsRequired()

@@ -8,9 +8,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	. "fence/cmd/fence/internal/clitest"
+	"fence/fencekit/frame"
 	"fence/fencekit/renewal"
+	"fence/fencekit/study"
+	"fence/internal/lockspec"
 	"fence/internal/present/document"
 	"fence/internal/testenv"
 )
@@ -46,6 +50,10 @@ var knownRisks = []struct {
 	{"may-overlap:redelivery", "--preset sqs", "can deliver any job twice", nil},
 	{"may-overlap:mixed-leases", "--lease 15s,30s", "before client-go 0.27", nil},
 	{"may-overlap:worker-runs-on", "--preset patroni", "postgresql keeps running", []string{pause, recording, target}},
+	{"needs-fence:pause", "", "pause allows two leaders", []string{pause, recording, target}},
+	{"may-overlap:lease-time", "--preset redisson --lease 5s --section 6s", "leasetime is never renewed", nil},
+	{"may-overlap:endless-release", "--client-option release-on-cancel", "the release can hang", nil},
+	{"may-lose:watchdog", "--preset patroni --lease 53s", "a watchdog can reset", []string{pause}},
 	{"unsafe:long-job", "--preset kafka --section 10m", "max.poll.interval.ms, so two workers", nil},
 	{"needs-fence:long-job", "--preset sqs --section exp(5m)", "that outlasts the lease", []string{noFault, target}},
 	{"changed:not-as-given", "--preset etcd --lease 10.5s", "10.5 s counts as 10 s", nil},
@@ -56,11 +64,14 @@ var knownRisks = []struct {
 	{"changed:job-file", "--preset sqs --section testdata/jobs.csv", "several columns", []string{noFault, target}},
 	{"changed:refused", "--preset consul --lease 14d", "consul refuses a ttl", []string{noFault}},
 	{"may-lose:old-client-go", "--lease 50s --deadline 47s", "0.32, the lease can be lost", []string{outage}},
-	{"may-lose:consumer-protocol", "--preset kafka --lease 60s", "protocol=consumer, the lease", nil},
-	{"may-lose:outside-limit", "--preset zookeeper --lease 99s", "cut a session to 40 s", nil},
+	{"may-lose:consumer-protocol", "--preset kafka --lease 60s", "protocol=consumer, the lease",
+		[]string{noFault, outage}},
+	{"may-overlap:consumer-protocol", "--preset kafka --lease 60s", "protocol=consumer, two", []string{pause}},
+	{"may-lose:outside-limit", "--preset zookeeper --lease 99s", "cut a session to 40 s", []string{noFault, outage}},
+	{"may-overlap:outside-limit", "--preset zookeeper --lease 99s", "cut a session to 40 s", []string{pause}},
 	{"may-lose:other-client", "--preset etcd --lease 10s --retry 7s", "assume another client", nil},
 	{"may-lose:health-check", "--preset consul", "serfhealth ends the session", nil},
-	{"may-lose:error-policy", "--preset zookeeper", "give up at any disconnect", nil},
+	{"may-overlap:error-policy", "--preset zookeeper", "give up at any disconnect", nil},
 	{"may-lose:fatal-errors", "--preset patroni", "some errors demote", []string{noFault, outage, recording, target}},
 	{"may-lose:old-redisson", "--preset redisson", "before redisson 3.44", []string{outage, recording, target}},
 	{"may-lose:example-job", "--preset redlock", "2 s is only an example", nil},
@@ -185,15 +196,18 @@ func TestBriefWarnsOnlyAboutItsRows(t *testing.T) {
 func TestBriefAnswersAreShort(t *testing.T) {
 	testenv.Slow(t)
 	for _, p := range renewal.Presets() {
-		out := MustRun(t, "advise", "--preset", p.Name, "--outages", "60s", "--brief")
-		lines := strings.Split(strings.TrimSpace(out), "\n")
-		startsWith := func(prefix string) int {
-			return slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, prefix) })
-		}
-		settingsAreLate := startsWith("proposed") >= 0 && startsWith("  ") >= 4
-		if words := len(strings.Fields(out)); words > 150 || startsWith("as it is") < 0 || settingsAreLate ||
-			len(lines) > document.BriefHeight || strings.Count(out, "Warning:") > 3 {
-			t.Errorf("%s has %d words in %d lines:\n%s", p.Name, words, len(lines), out)
+		for _, flag := range []string{"--outages", "--pauses"} {
+			out := MustRun(t, "advise", "--preset", p.Name, flag, "60s", "--brief")
+			lines := strings.Split(strings.TrimSpace(out), "\n")
+			startsWith := func(prefix string) int {
+				return slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, prefix) })
+			}
+			settingsAreLate := startsWith("proposed") >= 0 && startsWith("  ") >= 4
+			hasTable := startsWith("as it is") >= 0 && strings.Contains(out, "risk of") && !strings.Contains(out, "…")
+			if words := len(strings.Fields(out)); words > 150 || !hasTable || settingsAreLate ||
+				len(lines) > document.BriefHeight || strings.Count(out, "Warning:") > 3 {
+				t.Errorf("%s has %d words in %d lines:\n%s", p.Name, words, len(lines), out)
+			}
 		}
 	}
 }
@@ -225,6 +239,22 @@ func TestTheCommandThatLocksQuotesGivesTheSameAnswer(t *testing.T) {
 		for sentence := range strings.SplitSeq(strings.ToLower(strings.TrimPrefix(match[2], "Unsafe: ")), ". ") {
 			if !strings.Contains(answer, strings.TrimSuffix(sentence, ".")) {
 				t.Errorf("%s: fence %s does not say %q:\n%s", args, match[1], sentence, answer)
+			}
+		}
+	}
+}
+
+func TestANotebookStatesEachRiskOnceWithItsRemedy(t *testing.T) {
+	testenv.Slow(t)
+	for _, p := range renewal.Presets() {
+		s := frame.Must(p.Survive(renewal.Fault{Pause: time.Minute, Outage: 45 * time.Second}))
+		table := study.From(frame.Must(s.Frame()), "option").Select("survives", "lease_s")
+		for _, text := range []string{table.String(), html.UnescapeString(string(frame.Must(table.Bytes("html"))))} {
+			count := func(part string) int { return strings.Count(Unwrapped(text), strings.TrimSuffix(part, ".")) }
+			for _, r := range lockspec.Of(s).Stated {
+				if count(r.Text) != 1 || count(r.String()) != 1 || table.Remarks() != nil {
+					t.Errorf("%s: want %q once, got\n%s", p.Name, r, text)
+				}
 			}
 		}
 	}
