@@ -46,9 +46,10 @@ func (f *errorFinder) take(raw string, text *plainText, e entry, r role) (x exhi
 	return x, false
 }
 
-// quoteLastError adds the last error before a loss whose cause is not proven.
+// quoteLastError adds the last error before a loss whose cause is not proven. The errors after a pause are only its
+// effects.
 func (d diagnosis) quoteLastError() {
-	if d.Proven || d.a.Ending != Lost {
+	if d.Proven || d.Cause == Silent || d.a.Ending != Lost {
 		return
 	}
 	var last trace.Event
@@ -61,7 +62,7 @@ func (d diagnosis) quoteLastError() {
 		if e.Seq < last.Seq || !d.precedesLoss(e) {
 			continue
 		}
-		if isRenewal(e) || isFailure(e) && d.Cause == Unreachable { // the error did no harm, or is explained
+		if isRenewal(e) || isFailure(e) && d.Cause != Unknown { // the error did no harm, or is explained
 			last = trace.Event{}
 		} else if isFailure(e) {
 			last = e
@@ -70,7 +71,6 @@ func (d diagnosis) quoteLastError() {
 	if last.Actor == "" || slices.Contains(d.Evidence, last.Seq) {
 		return
 	}
-	d.Because = strings.Replace(d.Because, noLineSaysWhy, "", 1)
 	d.Because += fmt.Sprintf(" The last error before the loss is %q (%s).",
 		display.CutMiddle(last.First("said"), 120, " … "), last.Place())
 	d.Evidence = append(d.Evidence, last.Seq)

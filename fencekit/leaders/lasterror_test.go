@@ -87,7 +87,8 @@ func checkMoreLogs(t *testing.T, logs files, r leaders.Reader) (n int) {
 				}
 				n++
 				if !after.Proven && (before.Proven || after.Cause != before.Cause) {
-					t.Errorf("lease %v\nalone: %s\nwith all logs: %s\n%.900s", r.Lease, before.Because, after.Because, logs)
+					t.Errorf("lease %v\nalone: %s\nwith all logs: %s\n%.900s",
+						r.Lease, before.Because, after.Because, logs)
 				}
 			}
 		}

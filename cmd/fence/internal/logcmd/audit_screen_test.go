@@ -16,7 +16,7 @@ func TestEveryTextOfAnAuditBeginsWithTheSameAnswer(t *testing.T) {
 	const paused = "audit data/elections/k8s-sigstop/"
 	for _, c := range []struct{ line, fact string }{
 		{RowsAudit + " --margin 2s", "9.25 s"},
-		{paused + "cp-a.log", "paused"},
+		{paused + "cp-a.log", "unknown"},
 		{paused + "cp-b.log", "12:14:39.977"},
 		{"audit docs/reference/audits.md", "1 of the 2"},
 	} {
