@@ -224,19 +224,20 @@ func (l *Lease) extension() string {
 // unproven says what the proposed settings survive, and why that does not show that they meet the target.
 func (a *Advice) unproven() string {
 	survived, recorded := "everything recorded", "is too short"
+	exception := ", except a pause during a renewal request"
 	if a.pauses.records != nil && a.outages.records == nil && a.Lease.Work.IsZero() {
-		survived = "every recorded pause"
+		survived, exception = "every recorded pause", " between renewals"
 		if len(a.pauses.records) == 1 { // of several recordings, the shortest may decide
 			recorded = "covers only " + Span(a.Over)
 		}
 	}
 	if a.Proposed.missesDeadline(a.Longest) {
-		survived += ", unless a pause begins during a renewal request"
+		survived += exception
 	}
 	if !a.tooShort() {
 		return survived + ". The recording may be incomplete, so it cannot show that they meet the target."
 	}
-	return fmt.Sprintf("%s. But the recording %s. To confirm your target, record %s without a lost lease.",
+	return fmt.Sprintf("%s. But the recording %s. Your target needs %s without a lost lease.",
 		survived, recorded, ratetext.Years(3/a.Target))
 }
 

@@ -248,10 +248,10 @@ func TestProposalIsTheShortest(t *testing.T) {
 
 func TestProposalFromAShortRecording(t *testing.T) {
 	testenv.Slow(t)
-	const unproven = " survive every recorded pause. But the recording covers only 12 months. " +
-		"To confirm your target, record 6 years without a lost lease.\n"
-	for pause, want := range map[time.Duration]string{second: "Your current settings" + unproven + "--leader-elect-lease-duration=15s",
-		31 * second: "The proposed settings" + unproven +
+	const unproven = ". But the recording covers only 12 months. Your target needs 6 years without a lost lease.\n"
+	for pause, want := range map[time.Duration]string{
+		second: "Your current settings survive every recorded pause" + unproven + "--leader-elect-lease-duration=15s",
+		31 * second: "The proposed settings survive every recorded pause between renewals" + unproven +
 			"--leader-elect-lease-duration=33s\n--leader-elect-renew-deadline=22s"} {
 		a := advise(t, Question{Lease: preset(t, "kubernetes"), Stops: year(0, pause), Target: 0.5})
 		text, _ := a.Proposal()

@@ -24,7 +24,7 @@ func kubernetes() *system {
 	}
 	s.behavior.Measured = true
 	s.behavior.ApplyWith = "In Go, set LeaseDuration, RenewDeadline and RetryPeriod."
-	// Up to 0.30, release calls Update with context.TODO. library-go always sets a request timeout.
+	// Up to 0.30, release calls Update without a deadline. library-go always sets a request timeout.
 	s.hazards = []hazard{{applies: func(l *Lease, _ concern) bool { return l.behavior().ReleasesFirst },
 		Risk: lockspec.Risk{Name: "endless-release", Severity: lockspec.MayOverlap, Mark: "before 0.31",
 			Text:   "Before client-go 0.31, the release can hang, so any lease allows two leaders.",

@@ -61,7 +61,8 @@ func (a *Advice) propose() *trial {
 			if a.pauses.records != nil { // the remedy for pauses must not end the proposed lease early
 				tried.Lasts -= l.rules().watchdogMargin
 			}
-			lost := a.try(&tried, samples).withOutages(unreachable).allLosses() // no other kind of outage loses more leases
+			// No other kind of outage loses more leases.
+			lost := a.try(&tried, samples).withOutages(unreachable).allLosses()
 			if !canShow {
 				return lost.most.sum == 0 && lost.exact <= a.Target
 			}
