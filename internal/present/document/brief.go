@@ -18,9 +18,8 @@ const BriefWidth, BriefHeight = 80, 24
 // A Brief is a result on one screen: the answer, one table or story, advice and assumptions, and two dim lines.
 // Any of its texts may be untrusted.
 //
-// A Brief that is too long loses, in this order: the blank line above Ran, optional lines, the last rows of its longest
-// table, and the last lines of its body. It says how many rows or lines are missing. It scrolls rather than lose a
-// caveat, or a line of its body to one.
+// A Brief that is too long loses, in this order: the blank line above Ran, optional lines, and rows of its tables. It
+// marks each gap in a table. If that is not enough, it scrolls: no sentence is ever cut.
 type Brief struct {
 	Answer  string   // one sentence of at most BriefWidth columns
 	Detail  string   // the main number or the main doubt; may be empty
@@ -45,6 +44,7 @@ type Line struct {
 	Prefix   Text // such as "- "; wrapped lines are indented by its width
 	Text     Text // the line is left out if it is empty
 	Optional bool // may be left out to save room; never set it for a doubt
+	Attached bool // is left out together with the optional line above it
 	Drawing  bool // only repeats the text, so it is shown only on a terminal that is wide enough
 }
 
@@ -107,7 +107,7 @@ func (b *Brief) Write(w io.Writer, screen Screen) error {
 func (b *Brief) Fits() bool {
 	screen := Screen{Width: BriefWidth, Terminal: true}
 	around := &Brief{Answer: b.Answer, Detail: b.Detail, Ran: b.Ran, More: b.More, Caveats: b.Caveats}
-	return len(around.layout(screen))+len(fitBody(b.Body, screen, math.MaxInt, 0)) < BriefHeight
+	return len(around.layout(screen))+len(layoutBlocks(b.Body, screen)) < BriefHeight
 }
 
 // FitsRequired reports whether all but the optional lines fit the usual size, both on a terminal and in a pipe.
@@ -119,23 +119,23 @@ func (b *Brief) FitsRequired() bool {
 	terminal := Screen{Width: BriefWidth, Terminal: true}
 	_, _, onTerminal := b.surround(terminal)
 	_, _, inPipe := b.surround(Screen{Width: BriefWidth})
-	return len(fitBody(blocks, terminal, math.MaxInt, 0)) <= min(onTerminal, inPipe)
+	return len(layoutBlocks(blocks, terminal)) <= min(onTerminal, inPipe)
 }
 
 // surround returns the lines above and below the body, and the number of lines that they leave for it.
 func (b *Brief) surround(screen Screen) (top, bottom []Text, room int) {
 	height := BriefHeight * BriefWidth / screen.Width // a narrow terminal scrolls, and shows no less
-	clipped := func(text string, style display.Style, most int) []Text {
-		return clip(Prose{{Text: Styled(text, style)}}.layout(screen), most*height/BriefHeight, screen.Width)
-	}
-	top = slices.Concat(clipped(b.Answer, display.Bold, 3), clipped(b.Detail, 0, 4))
-	bottom = slices.Concat(clipped(b.Ran, display.Dim, 3), clipped(b.More, display.Dim, 3))
+	top = Prose{{Text: Styled(b.Answer, display.Bold)}, {Text: Styled(b.Detail, 0)}}.layout(screen)
+	bottom = Prose{{Text: Styled(b.Ran, display.Dim)}, {Text: Styled(b.More, display.Dim)}}.layout(screen)
+	room = height - len(top) - len(bottom)
 	if screen.Terminal {
-		height-- // for the prompt
+		room-- // for the prompt
 	} else if b.Command != "" {
-		bottom = append(bottom, clipped("Made by: "+b.Command, 0, 3)...)
+		command := Sentences("Made by: " + b.Command).layout(screen)
+		bottom = append(bottom, command...)
+		room -= min(len(command), 3) // a long list of files must not displace the result
 	}
-	return top, bottom, height - len(top) - len(bottom)
+	return top, bottom, room
 }
 
 // layout returns the lines of the screen.
@@ -145,41 +145,32 @@ func (b *Brief) layout(screen Screen) []Text {
 		room = math.MaxInt
 	}
 	warnings := Prose(sliceutil.Map(b.Caveats, func(text string) Line { return Doubt(warningLabel, text) }))
-	caveats := fitBody([]Block{warnings}, screen, math.MaxInt, 0)
-	body := append(fitBody(slices.Clone(b.Body), screen, room, len(caveats)), caveats...)
+	caveats := layoutBlocks([]Block{warnings}, screen)
+	body := append(fitBody(slices.Clone(b.Body), screen, room-len(caveats)), caveats...)
 	if len(body) < room && len(bottom) > 0 {
 		body = append(body, nil)
 	}
 	return slices.Concat(top, body, bottom)
 }
 
-// clip returns the first lines, and marks the last of them if there were more.
-func clip(lines []Text, most, width int) []Text {
-	if len(lines) <= most {
-		return lines
+// layoutBlocks returns the lines of the blocks, with a blank line above each block.
+func layoutBlocks(blocks []Block, screen Screen) (lines []Text) {
+	for _, block := range blocks {
+		if more := block.layout(screen); len(more) > 0 {
+			lines = slices.Concat(lines, []Text{nil}, more)
+		}
 	}
-	lines[most-1] = append(lines[most-1], Span{" …", display.Dim}).cut(width)
-	return lines[:most]
+	return lines
 }
 
-// fitBody lays out blocks in at most room lines, of which it leaves some spare if optional lines and rows allow that.
-// It replaces elements of blocks by shorter copies.
-func fitBody(blocks []Block, screen Screen, room, spare int) []Text {
+// fitBody lays out blocks in at most room lines, if dropping optional lines and rows allows that. It replaces elements
+// of blocks by shorter copies.
+func fitBody(blocks []Block, screen Screen, room int) []Text {
 	for {
-		var lines []Text
-		for _, block := range blocks {
-			if more := block.layout(screen); len(more) > 0 {
-				lines = slices.Concat(lines, []Text{nil}, more)
-			}
-		}
-		excess := len(lines) + spare - room
-		if excess > 0 && (dropOptional(blocks) || dropRows(blocks, excess)) {
-			continue
-		}
-		if len(lines) <= room {
+		lines := layoutBlocks(blocks, screen)
+		if len(lines) <= room || !dropOptional(blocks) && !dropRows(blocks, len(lines)-room) {
 			return lines
 		}
-		return append(lines[:room-1], omission(len(lines)-room+1, "more line"))
 	}
 }
 
@@ -192,7 +183,11 @@ func dropOptional(blocks []Block) bool {
 		prose, _ := block.(Prose)
 		for k, line := range slices.Backward(prose) {
 			if line.Optional {
-				blocks[i] = slices.Concat(prose[:k], prose[k+1:])
+				end := k + 1
+				for end < len(prose) && prose[end].Attached {
+					end++
+				}
+				blocks[i] = slices.Concat(prose[:k], prose[end:])
 				return true
 			}
 		}
@@ -202,34 +197,38 @@ func dropOptional(blocks []Block) bool {
 
 // dropRows shortens the longest table by up to excess lines, and reports whether it could.
 func dropRows(blocks []Block, excess int) bool {
-	const leastRows = 3
 	longest, at := &Listing{}, 0
 	for i, block := range blocks {
 		if l, ok := block.(*Listing); ok && l != nil && len(l.Rows) > len(longest.Rows) {
 			longest, at = l, i
 		}
 	}
-	if len(longest.Rows) <= leastRows {
+	if len(longest.Rows) <= longest.leastRows() {
 		return false
 	}
 	short := *longest
-	short.Rows, short.Keep = nil, nil
-	size := max(leastRows, len(longest.Rows)-excess)
+	short.Rows, short.Keep, short.gaps = nil, nil, map[int]int{}
+	size := max(longest.leastRows(), len(longest.Rows)-excess)
 	keep := sliceutil.Distinct(longest.Keep)
 	keep = keep[:min(len(keep), size)]
 	others := size - len(keep)
+	gap := 0
 	for i, row := range longest.Rows {
+		gap += longest.gaps[i]
 		switch {
 		case slices.Contains(keep, i):
 			short.Keep = append(short.Keep, len(short.Rows))
 		case others == 0:
+			gap++
 			continue
 		default:
 			others--
 		}
+		short.gaps[len(short.Rows)] = gap
+		gap = 0
 		short.Rows = append(short.Rows, row)
 	}
-	short.Omitted += len(longest.Rows) - len(short.Rows)
+	short.Omitted += gap
 	blocks[at] = &short
 	return true
 }

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -82,15 +83,15 @@ func randomBrief(r *rand.Rand) *Brief {
 		Command: text(40)}
 }
 
-func TestEveryBriefFitsAndLetsNoEscapeCodeThrough(t *testing.T) {
+func TestEveryBriefFitsTheWidthAndLetsNoEscapeCodeThrough(t *testing.T) {
 	testenv.Slow(t)
 	ours := regexp.MustCompile("\x1b\\[[0-9;]+m")
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 200 {
 		b, screen := randomBrief(r), Screen{Width: 80 + r.IntN(60), Terminal: r.IntN(2) == 0}
 		plain := briefText(t, b, screen)
-		if display.Lines(plain) != plain || strings.Count(plain, "\n") > BriefHeight {
-			t.Fatalf("too long, or not escaped:\n%s", plain)
+		if display.Lines(plain) != plain {
+			t.Fatalf("not escaped:\n%s", plain)
 		}
 		for line := range strings.SplitSeq(plain, "\n") {
 			if display.Width(line) > BriefWidth {
@@ -106,14 +107,54 @@ func TestEveryBriefFitsAndLetsNoEscapeCodeThrough(t *testing.T) {
 }
 
 func TestFitsRequiredAgreesWithWhatIsWritten(t *testing.T) {
-	for _, command := range []string{"", "fence x", strings.Repeat("argument ", 12), strings.Repeat("argument ", 99)} {
+	for _, command := range []string{"", "fence x", strings.Repeat("argument ", 12)} {
 		for n := 15; n <= BriefHeight; n++ {
 			b := &Brief{Answer: "Yes.", Ran: "ran", More: "more", Command: command,
 				Body: []Block{Sentences(slices.Repeat([]string{"needed"}, n)...), Glossary("a", "b")}}
-			both := briefText(t, b, Screen{Terminal: true}) + briefText(t, b, Screen{})
-			if got, want := b.FitsRequired(), strings.Count(both, "needed") == 2*n; got != want {
-				t.Errorf("%d lines: got %v for\n%s", n, got, both)
+			onTerminal, inPipe := briefText(t, b, Screen{Terminal: true}), briefText(t, b, Screen{})
+			want := strings.Count(onTerminal, "\n") < BriefHeight && strings.Count(inPipe, "\n") <= BriefHeight
+			if got := b.FitsRequired(); got != want {
+				t.Errorf("%d lines: got %v for\n%s", n, got, inPipe)
 			}
+		}
+	}
+}
+
+func TestNoSentenceIsCut(t *testing.T) {
+	long := strings.Repeat("word ", 500)
+	b := &Brief{Answer: long, Detail: long, Body: []Block{Sentences(long)}, Ran: long, More: long, Command: long}
+	if got := strings.Count(briefText(t, b, Screen{}), "word"); got != 6*500 {
+		t.Errorf("got %d words, want %d", got, 6*500)
+	}
+}
+
+func TestRequestedRowsOutlastProseAndGapsAreInPlace(t *testing.T) {
+	rowOrGap := regexp.MustCompile(`(?m)^(?:row (\d+)|… (?:and )?(\d+) more rows?)$`)
+	for n := 1; n <= 60; n++ {
+		table := &Listing{Columns: []Column{{Left: true}}, Requested: true, Keep: []int{n * 3 / 4, n - 1 - n%2*n/8}}
+		for i := range n {
+			table.Rows = append(table.Rows, []Cell{{Text: "row " + strconv.Itoa(i)}})
+		}
+		explanation := append(Glossary("Explained:"), Line{Text: Styled("attached", 0), Attached: true})
+		b := &Brief{Answer: "Yes.", Body: []Block{table, explanation}, Caveats: slices.Repeat([]string{"x"}, 10)}
+		text := briefText(t, b, Screen{})
+		next, shown := 0, 0
+		for _, m := range rowOrGap.FindAllStringSubmatch(text, -1) {
+			if gap, err := strconv.Atoi(m[2]); err == nil {
+				next += gap
+				continue
+			}
+			if m[1] != strconv.Itoa(next) {
+				t.Fatalf("row %s is in the place of row %d:\n%s", m[1], next, text)
+			}
+			next++
+			shown++
+		}
+		if next != n || shown < n && (n <= BriefHeight || shown < BriefHeight/2) {
+			t.Errorf("%d rows: %d are shown and %d accounted for:\n%s", n, shown, next, text)
+		}
+		if want := n <= 8; strings.Contains(text, "Explained") != want || strings.Contains(text, "attached") != want {
+			t.Errorf("%d rows: want the explanation to be shown: %v\n%s", n, want, text)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"fence/fencekit/frame"
 	"fence/internal/display"
 	"fence/internal/sliceutil"
 )
@@ -21,6 +22,21 @@ type Listing struct {
 	Indent  int
 	Omitted int   // the number of further rows, which a line below the table reports
 	Keep    []int // the rows that the answer is about, which are the last to be cut
+	// Requested says that the user chose the rows, so that the screen should rather scroll than lose them.
+	Requested bool
+
+	gaps map[int]int // the number of rows that were cut above each row; nil until the table is cut
+}
+
+// leastRows returns the number of rows that the table keeps, however much prose surrounds it.
+func (l *Listing) leastRows() int {
+	switch {
+	case !l.Requested:
+		return 3
+	case l.gaps == nil && len(l.Rows) <= BriefHeight:
+		return len(l.Rows)
+	}
+	return BriefHeight / 2
 }
 
 // A Column describes a column of a [Listing].
@@ -181,7 +197,10 @@ func (l *Listing) layout(screen Screen) []Text {
 	}
 	columns, dropped := l.place(screen)
 	lines := headings(columns)
-	for _, row := range l.Rows {
+	for i, row := range l.Rows {
+		if l.gaps[i] > 0 {
+			lines = append(lines, Styled("… "+frame.Counted(l.gaps[i], "more row"), display.Dim))
+		}
 		lines = append(lines, rowOf(columns, func(c placedColumn) Span {
 			return Span{row[c.index].content(c.Bar), row[c.index].Style}
 		}))

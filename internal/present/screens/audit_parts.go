@@ -24,7 +24,7 @@ type auditRoom struct {
 
 // fitAudit sets the largest body that fits. It drops the drawing first, then steps, and doubts last.
 func fitAudit(b *document.Brief, compose func(auditRoom) []document.Block) {
-	// A long detail moves to the body, where its end is not clipped.
+	// A long detail is easier to read as a paragraph of its own.
 	var detail document.Prose
 	if display.Width(b.Detail) > 3*document.BriefWidth+document.BriefWidth/2 {
 		detail, b.Detail = document.Sentences(b.Detail), ""

@@ -19,7 +19,7 @@ func Compare(f frame.Frame, setup Setup) *document.Brief {
 	t := tableOf(f)
 	listing := &document.Listing{Columns: append([]document.Column{{Head: "posture", Left: true},
 		{Head: "aborted", Optional: true}, {Head: "refused", Optional: true},
-		{Head: "unlocked\napplied", Optional: true}}, answerColumns(t.damage.head, 14)...)}
+		{Head: "unlocked\napplied", Optional: true}}, answerColumns(t.damage.head, 14)...), Requested: true}
 	var meanings []string
 	if slices.Min(t.Numbers("attempts")) == slices.Max(t.Numbers("attempts")) && t.Rows() > 1 {
 		meanings = append(meanings, "Every posture faces the same "+

@@ -18,7 +18,7 @@ import (
 
 // labels returns a listing with the algorithm, the knobs and any further label columns of some rows.
 func (t costTable) labels(rows []int, further ...string) *document.Listing {
-	l := &document.Listing{Rows: make([][]document.Cell, len(rows))}
+	l := &document.Listing{Requested: true, Rows: make([][]document.Cell, len(rows))}
 	for _, name := range slices.Concat([]string{"algorithm"}, t.knobs, further) {
 		column, write := document.Column{Head: name, Left: true}, func(i int) string { return t.exact(name, i) }
 		if strings.HasSuffix(name, "_ms") && !slices.ContainsFunc(t.Numbers(name), math.IsNaN) {

@@ -28,7 +28,7 @@ func Drift(f frame.Frame, setup Setup) *document.Brief {
 	steps = []int{steps[0], steps[len(steps)-1]} // no margin, and the widest
 	rows := slices.Concat(slow, steps)
 	listing := &document.Listing{Columns: append([]document.Column{{Head: "clock", Left: true}, {Head: "margin"}},
-		answerColumns("sent with the\nlease over", 20)...)}
+		answerColumns("sent with the\nlease over", 20)...), Requested: true}
 	stepName, stepLoss := describeSteps(setup.Params)
 	for _, i := range rows {
 		clock := "slow by " + papertable.Whole(-ppm(i)) + " ppm"

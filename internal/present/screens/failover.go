@@ -17,7 +17,7 @@ func Failover(f frame.Frame, setup Setup) *document.Brief {
 	listing := &document.Listing{Columns: append([]document.Column{{Head: "failover", Left: true},
 		{Head: "posture", Left: true}, {Head: "refused\nwhile live"}, {Head: "95 %", Optional: true},
 		{Head: "same-token\noverwrites"}},
-		answerColumns(t.damage.head, 10)...)}
+		answerColumns(t.damage.head, 10)...), Requested: true}
 	for _, i := range t.Having() {
 		listing.Rows = append(listing.Rows, append([]document.Cell{t.cell("failover", i), t.postureCell(i),
 			t.cell("refused_live", i), t.intervalCell("refused_live", i), t.cell("same_token", i)},

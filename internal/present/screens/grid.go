@@ -63,7 +63,7 @@ func (t table) labelled(axes []string) *document.Listing {
 
 // axisListing returns a listing with the parameters of some rows. Durations have one unit in a column.
 func (t table) axisListing(axes []string, rows []int) *document.Listing {
-	listing := &document.Listing{Rows: make([][]document.Cell, len(rows))}
+	listing := &document.Listing{Requested: true, Rows: make([][]document.Cell, len(rows))}
 	for _, axis := range axes {
 		isTime := strings.HasSuffix(axis, "_ms")
 		write := func(i int) string { return t.axisValue(axis, i) }

@@ -22,7 +22,7 @@ func Margin(f frame.Frame, setup Setup) *document.Brief {
 	lead := rows[max(0, slices.IndexFunc(rows, func(i int) bool { return !isFenced(t.posture(i)) }))]
 	curve := t.Having("posture", t.Plain("posture", lead))
 	listing := &document.Listing{Columns: append([]document.Column{{Head: "margin"}, {Head: "aborted"}, {Bar: 16}},
-		answerColumns(t.damage.head, 16)...)}
+		answerColumns(t.damage.head, 16)...), Requested: true}
 	several := len(curve) < len(rows)
 	if several {
 		listing.Columns = slices.Insert(listing.Columns, 0, document.Column{Head: "posture", Left: true})
@@ -64,7 +64,7 @@ func (t table) references(meaning string, rows []int) document.Prose {
 	if attempts := t.Numbers("attempts"); slices.Min(attempts) == slices.Max(attempts) {
 		same = "on the same " + frame.Counted(int64(attempts[0]), "attempt") + " to write"
 	}
-	prose := document.Sentences(meaning + " For comparison, " + same + ":")
+	prose := document.Glossary(meaning + " For comparison, " + same + ":")
 	width := slices.Max(sliceutil.Map(rows, func(i int) int { return len(t.Plain("posture", i)) }))
 	for _, i := range rows {
 		stops := "stops no write"
@@ -75,7 +75,7 @@ func (t table) references(meaning string, rows []int) document.Prose {
 			}
 			stops = "refuses " + percent(100*refused/t.Number("sent", i)) + which
 		}
-		prose = append(prose, document.Line{
+		prose = append(prose, document.Line{Attached: true,
 			Prefix: document.Styled("  "+t.Plain("posture", i)+display.Padding(t.Plain("posture", i), width+2),
 				colorOf(t.posture(i))),
 			Text: document.Styled(fmt.Sprintf("%s, and %s %s %s", stops, t.Count(t.damage.column, i),

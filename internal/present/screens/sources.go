@@ -25,7 +25,7 @@ func Sources(f frame.Frame, _ Setup) *document.Brief {
 		return cmp.Or(cmp.Compare(t.count(j), t.count(i)),
 			cmp.Compare(t.Number("unlocked_applied", j), t.Number("unlocked_applied", i)))
 	})
-	listing := &document.Listing{Columns: []document.Column{{Head: "sources", Left: true}}}
+	listing := &document.Listing{Requested: true, Columns: []document.Column{{Head: "sources", Left: true}}}
 	groups := []string{strings.ReplaceAll(t.damage.head, "\n", " "), "unlocked applied"}
 	columns, styles := []string{t.damage.column, "unlocked_applied"}, []display.Style{display.Bold, 0}
 	meanings := []string{`The row "all" has pauses, delay and clock steps together.`,

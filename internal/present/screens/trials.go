@@ -25,7 +25,7 @@ func Trials(f frame.Frame, counter string, total int) *document.Brief {
 	}
 	counter = cmp.Or(counter, t.damage.column)
 	seeds := frame.Must(f.Column("seed"))
-	listing := &document.Listing{Rows: make([][]document.Cell, t.Rows())}
+	listing := &document.Listing{Requested: true, Rows: make([][]document.Cell, t.Rows())}
 	addColumn(listing, document.Column{Head: "seed"}, t.Having(),
 		func(i int) document.Cell { return document.Cell{Text: seeds.Text(i)} })
 	addColumn(listing, document.Column{Head: "posture", Left: true}, t.Having(), t.postureCell)

@@ -233,13 +233,9 @@ func outputRow(cmd *cobra.Command) [][2]string {
 	return [][2]string{{"-o FILE", "Write " + strings.ReplaceAll(textutil.Join(written, "or"), ",", "")}}
 }
 
-// subcommands describes the commands of a group, with one line for each if there are many.
+// subcommands describes the commands of a group.
 func subcommands(cmd *cobra.Command) document.Prose {
-	const many = 8
 	return helpSection("Commands", 0, sliceutil.Map(cmd.Commands(), func(c *cobra.Command) [2]string {
-		if len(cmd.Commands()) > many {
-			return [2]string{c.Name(), display.Cut(c.Short, document.BriefWidth-c.NamePadding()-5)}
-		}
 		return [2]string{c.Name(), c.Short}
 	}))
 }
