@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/nb"
 	"fence/internal/experiment/marginwindow"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
 	"fence/internal/sliderhtml"
 	"fence/plots"
@@ -28,7 +29,7 @@ import (
 // prefers accurate clocks, and writes that are aborted at widely separated margins. Such windows are rare, so give the
 // experiment thousands of trials. If no seed has one, Margin says so and draws only the curves.
 func Margin(e fencekit.Experiment) {
-	margins := sliderMargins(e.Params.Lease)
+	margins := sweepspec.SliderMargins(e.Params.Lease)
 	draw := marginDrawing(e, margins)
 	nb.Tweak(func(in nb.Values) []any {
 		values := draw(in.Duration("margin"))
@@ -56,19 +57,6 @@ func (f marginFigure) EmbedStates() (string, error) {
 	slider := sliderhtml.Slider{Name: "margin", Values: sliceutil.Map(f.margins, time.Duration.String)}
 	set := sliderhtml.Set{Sliders: []sliderhtml.Slider{slider}, States: states, Pin: true, Download: "expiry check"}
 	return set.Figure()
-}
-
-// sliderMargins are about 40 to 100 round margins from 0 to five sixths of a lease, where nearly every write is held back.
-func sliderMargins(length time.Duration) []time.Duration {
-	step := time.Microsecond // the finest that a slider has
-	for i := 0; step < length/125; i++ {
-		step = step * [...]time.Duration{4, 5, 4}[i%3] / 2 // 1, 2, 5, 10 and so on
-	}
-	margins := []time.Duration{0, step}
-	for m := 2 * step; m <= length/6*5; m += step {
-		margins = append(margins, m)
-	}
-	return margins
 }
 
 // marginWidth is 900 pixels, which JupyterLab shows whole beside its side bar in a window of 1440.

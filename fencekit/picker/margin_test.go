@@ -10,6 +10,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/nb"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/testenv"
 	"fence/plots"
 )
@@ -23,7 +24,7 @@ func TestDraggingCostsBeforeItSaves(t *testing.T) {
 		if len(set) > 0 {
 			nb.Check(e.Set(set[0], set[1]))
 		}
-		margins := sliderMargins(e.Params.Lease)
+		margins := sweepspec.SliderMargins(e.Params.Lease)
 		draw := marginDrawing(e, margins)
 		var story []string
 		for _, margin := range margins {
@@ -50,20 +51,9 @@ func TestMarginSaysWhenThereIsNoWindow(t *testing.T) {
 	} {
 		e := fencekit.New()
 		nb.Check(e.Set(set[0], set[1]))
-		shown := marginDrawing(e, sliderMargins(e.Params.Lease))(time.Second)
+		shown := marginDrawing(e, sweepspec.SliderMargins(e.Params.Lease))(time.Second)
 		if text, _ := shown[0].(string); !strings.HasPrefix(text, want) || shown[1].(*plots.Figure).Title != "With margin 1s" {
 			t.Errorf("%v: got %v, want %q and the curves", set, shown, want)
-		}
-	}
-}
-
-func TestSliderMarginsAreRound(t *testing.T) {
-	const ms = time.Millisecond
-	for length, want := range map[time.Duration][2]time.Duration{
-		3000 * ms: {50 * ms, 2500 * ms}, 10_000 * ms: {100 * ms, 8300 * ms}, time.Minute: {500 * ms, 50_000 * ms}, 1: {1000, 1000},
-	} {
-		if m := sliderMargins(length); m[1] != want[0] || m[len(m)-1] != want[1] {
-			t.Errorf("lease %v: steps of %v up to %v, want %v", length, m[1], m[len(m)-1], want)
 		}
 	}
 }
@@ -72,7 +62,7 @@ func TestSliderMarginsAreRound(t *testing.T) {
 func BenchmarkMarginStep(b *testing.B) {
 	e := fencekit.New()
 	e.Trials = 20_000
-	margins := sliderMargins(e.Params.Lease)
+	margins := sweepspec.SliderMargins(e.Params.Lease)
 	draw := marginDrawing(e, margins)
 	b.ReportAllocs()
 	for i := 0; b.Loop(); i++ {

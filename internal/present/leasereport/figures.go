@@ -116,7 +116,7 @@ func drawnTrials(ctx context.Context, r *Report, e *fencekit.Experiment, _ frame
 func drawnDial(ctx context.Context, r *Report, e *fencekit.Experiment, _ frame.Frame) error {
 	many := *e
 	many.Trials = r.atMost(views.DialTrials)
-	f, err := fencekit.MarginSweep(ctx, many, sweepspec.ScaledMargins(fencekit.DefaultMargins(), e.Params.Lease))
+	f, err := fencekit.MarginSweep(ctx, many, sweepspec.ShownMargins(e.Params.Lease))
 	if err != nil {
 		return err
 	}

@@ -14,6 +14,7 @@ import (
 	"fence/fencekit/claims"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/present/document"
 	"fence/internal/sliceutil"
 	"fence/internal/sliderhtml"
@@ -196,10 +197,10 @@ func (r *Report) method() []document.Part {
 		text += " Put your parameters before the flags of each command."
 	}
 	common := fmt.Sprintf(" --seed %d --trials %d", e.Seed, e.Trials)
-	step := sliderStep(&r.base)
+	steps := sweepspec.SliderMargins(r.base.Lease)
 	commands := []string{
 		"fence compare" + common,
-		fmt.Sprintf("fence margin --margins 0s..%v/%v%s", largestMargin(&r.base).Truncate(step), step, common),
+		fmt.Sprintf("fence margin --margins 0s..%v/%v%s", steps[len(steps)-1], steps[1], common),
 		"fence sources --failover none" + common,
 		fmt.Sprintf("fence compare --sources steps --failover none --margin %v%s", in.stepMargin(&r.base), common),
 		"fence compare --rmw --fence writes" + common,

@@ -8,6 +8,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/lease"
+	"fence/internal/experiment/sweepspec"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 )
@@ -43,33 +44,10 @@ func (r *Report) experiment() fencekit.Experiment {
 	return e
 }
 
-// largestMargin returns the end of the slider, where nearly every write is aborted.
-func largestMargin(p *lease.Params) time.Duration { return p.Lease / 6 * 5 }
-
-// sliderStep returns a round step that reaches the largest margin in at most 50 steps.
-func sliderStep(p *lease.Params) time.Duration {
-	step := time.Duration(1)
-	for i := 0; 50*step < largestMargin(p); i++ {
-		step = step * [...]time.Duration{4, 5, 4}[i%3] / 2 // 1, 2, 5, 10 and so on
-	}
-	return step
-}
-
-// sliderMargins returns the steps of the slider, and the margin of the parameters among them.
-func sliderMargins(p *lease.Params) []time.Duration {
-	step := sliderStep(p)
-	margins := []time.Duration{0, step, p.Margin}
-	for m := 2 * step; m <= largestMargin(p); m += step {
-		margins = append(margins, m)
-	}
-	slices.Sort(margins)
-	return slices.Compact(margins)
-}
-
 func (r *Report) sweepMargins(ctx context.Context) error {
 	e := r.experiment()
 	e.Postures = []lease.Posture{lease.Check}
-	r.intro.margins = sliderMargins(&r.base)
+	r.intro.margins = union(sweepspec.SliderMargins(r.base.Lease), r.base.Margin)
 	f, err := fencekit.CompareMargins(ctx, e, r.intro.margins)
 	r.intro.sweep = views.Of(f)
 	return err

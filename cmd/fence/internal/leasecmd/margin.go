@@ -37,7 +37,7 @@ the postures that check the lease's expiry. Each margin is compared with the fir
 
 A picture compares three postures: no protection, the expiry check and fencing. It shows percentages of all attempted
 writes, unless --per is given. Without --trials, the command runs 20,000 trials. For CSV or JSON, it runs only 80,
-and has both the unscaled and the scaled default margins.
+and has the margins for a lease of 3s, both unchanged and scaled to your lease.
 
 ` + rareTableHelp + `
 With --sampling rare, the command finds the first margin that makes every kind of damage rarer than once a year.
@@ -81,7 +81,7 @@ func (d *marginFlags) add(cmd *cobra.Command) {
 	defaults := sliceutil.Map(fencekit.DefaultMargins(), time.Duration.String)
 	fs.StringVar(&d.list, "margins", strings.Join(defaults, ","),
 		"the margins to try: a list of `durations` and ranges, such as 0s..2s/250ms. "+
-			"The default is for a lease of 3s, and scales with the lease")
+			"The default is for a lease of 3s; other leases get round steps")
 	cmdline.MarkList(fs, "margins")
 	fs.StringVar(&d.text, "chosen", "",
 		"pictures: mark this margin, a `duration` such as 500ms, and label its results")
@@ -131,7 +131,7 @@ func (d *marginFlags) margins(m *model, e *fencekit.Experiment) ([]time.Duration
 	case m.out.IsData():
 		list = sweepspec.DataMargins(list, e.Params.Lease)
 	default:
-		list = sweepspec.ScaledMargins(list, e.Params.Lease)
+		list = sweepspec.ShownMargins(e.Params.Lease)
 	}
 	if c := d.chosen; c != nil && cli.IsPicture(m.out.Format()) && !slices.Contains(list, *c) {
 		at := slices.IndexFunc(list, func(other time.Duration) bool { return other > *c })
@@ -156,6 +156,10 @@ func (d *marginFlags) sweep(ctx context.Context, m *model, e fencekit.Experiment
 	}
 	idle := views.PostureNames(sliceutil.Where(e.Postures, func(p lease.Posture) bool { return !p.Check }))
 	f, err := fencekit.MarginSweep(ctx, e, list)
+	if err == nil && !m.flags.Changed("margins") { // a data file has margins for 3 s, which may exceed the lease
+		isBelowLease := func(ms float64) bool { return ms < float64(e.Params.Lease)/float64(time.Millisecond) }
+		m.out.WarnOnlyOf(frame.Must(frame.Where(f, "margin_ms", isBelowLease)))
+	}
 	if err == nil && len(idle) > 0 {
 		m.a.Remark("skipping postures without an expiry check, on which a margin has no effect: %s",
 			strings.Join(idle, ", "))

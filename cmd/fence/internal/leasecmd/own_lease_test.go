@@ -3,6 +3,7 @@ package leasecmd_test
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -38,7 +39,7 @@ func marginsInMarkdown(text string) string {
 
 const (
 	publishedMargins = "0 250 500 1000 1500 2000 2250 2500"
-	shownFor1s       = "0 83.3 167 333 500 667 750 833"
+	shownFor1s       = "0 100 200 300 400 500 600 700 800"
 	storedFor1s      = "0 83.3 167 250 333 500 667 750 833 1000 1500 2000 2250 2500"
 )
 
@@ -46,7 +47,7 @@ func TestDefaultMarginsScaleWithTheLease(t *testing.T) {
 	for _, c := range []struct{ flags, shown, stored string }{
 		{"--lease 3s", publishedMargins, publishedMargins},
 		{"--lease 1s", shownFor1s, storedFor1s},
-		{"--lease 30s", "0 2500 5000 10000 15000 20000 22500 25000",
+		{"--lease 30s", "0 2500 5000 7500 10000 12500 15000 17500 20000 22500 25000",
 			publishedMargins + " 5000 10000 15000 20000 22500 25000"},
 		{"--lease 1s --margins 0s,2s", "0 2000", "0 2000"},
 	} {
@@ -56,6 +57,17 @@ func TestDefaultMarginsScaleWithTheLease(t *testing.T) {
 		}
 		if got := marginsInCSV(t, run("csv")); got != c.stored {
 			t.Errorf("%s: the data have the margins %s, want %s", c.flags, got, c.stored)
+		}
+	}
+}
+
+func TestOnlyGivenMarginsGetAWarning(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const caveat = "not below the lease"
+	for flags, want := range map[string]bool{"": false, "--margins 0s,1s": true} {
+		r := Fence(Words("margin --lease 500ms --trials 5 -o m.csv " + flags)...)
+		if strings.Contains(r.Errors, caveat) != want || !strings.Contains(ReadFile(t, "m.csv.meta.json"), caveat) {
+			t.Errorf("%q: want the caveat in the file, and as a warning: %v; got %s", flags, want, r.Errors)
 		}
 	}
 }
@@ -79,8 +91,11 @@ func TestAReportOnAnotherLease(t *testing.T) {
 	if got := marginsInMarkdown(table); got != shownFor1s || strings.Contains(table, "not below the lease") {
 		t.Errorf("want only the margins %s, got\n%s", shownFor1s, table)
 	}
-	if got := marginsInCSV(t, ReadFile(t, "out/margin.csv")); got != storedFor1s {
-		t.Errorf("the data have the margins %s, want %s", got, storedFor1s)
+	stored := strings.Fields(marginsInCSV(t, ReadFile(t, "out/margin.csv")))
+	for margin := range strings.FieldsSeq(storedFor1s + " " + shownFor1s) {
+		if !slices.Contains(stored, margin) {
+			t.Errorf("the data have the margins %s, want %s among them", stored, margin)
+		}
 	}
 	if grid := ReadFile(t, "out/lease-margin.md"); !strings.Contains(grid, "667") || strings.Contains(grid, "1,750") {
 		t.Errorf("want only scaled leases and margins, got\n%s", grid)
