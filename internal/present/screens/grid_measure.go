@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"fence/fencekit/frame"
 	"fence/internal/display"
 	"fence/internal/experiment/rareresult"
 	"fence/internal/experiment/rowinfo"
@@ -30,6 +31,15 @@ type measure struct {
 // measureOf returns the measure that a grid is asked about. Unless a flag names one, it is the damage per trial.
 func measureOf(t table, setup Setup) measure {
 	return measure{t, cmp.Or(setup.Measure, t.damage.column+"_per_trial"), setup.Axes}
+}
+
+// GridMeasure returns the column that [Grid] answers about.
+func GridMeasure(f frame.Frame, setup Setup) string {
+	t := tableOf(f)
+	if setup.Versus || t.has("precise") {
+		return measureOf(t, setup).column
+	}
+	return cmp.Or(setup.Measure, t.damage.column)
 }
 
 // name returns the measure in words, with its unit.

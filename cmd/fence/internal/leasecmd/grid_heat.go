@@ -38,7 +38,8 @@ const rareHeat = "work_destroyed_per_year"
 
 func (h *heat) add(cmd *cobra.Command) {
 	fs := cmd.Flags()
-	fs.StringVar(&h.Column, "heat", "abort_pct", "the result `column` to draw as a heat map, or "+noHeat)
+	fs.StringVar(&h.Column, "heat", "abort_pct",
+		"the result `column` to draw as a heat map, or "+noHeat+"; without this flag, a picture draws the damage")
 	fs.BoolVar(&h.Log, "heat-log", false, "heat map: use a logarithmic scale for the shading")
 	fs.BoolVar(&h.ascii, "ascii", false, "heat map: use ASCII only")
 	cmdline.Complete(cmd, "heat", append(figuresOf(false), noHeat)...)

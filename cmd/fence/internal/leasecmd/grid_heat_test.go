@@ -192,3 +192,18 @@ func TestAHeatMapInATextFile(t *testing.T) {
 		t.Errorf("-f heat -o x.csv: got %v, want an error", r)
 	}
 }
+
+func TestAPictureOfAGridDrawsTheMeasureOfItsScreen(t *testing.T) {
+	t.Chdir(t.TempDir())
+	describe := func(flags string) string {
+		MustRun(t, Words("grid --vary lease=3s,5s --trials 20 -o g.svg "+flags)...)
+		text, _, _ := strings.Cut(ReadFile(t, "g.svg.txt"), "Made by")
+		return text
+	}
+	for flags, column := range map[string]string{"": "work_destroyed", "--rmw": "lost_updates",
+		"--versus lease:3s": "work_destroyed_per_trial"} {
+		if got, want := describe(flags), describe(flags+" --heat "+column); got != want {
+			t.Errorf("%q: got\n%s\nwant\n%s", flags, got, want)
+		}
+	}
+}

@@ -130,6 +130,9 @@ func (s shown) raiseTrials(m *model, e *fencekit.Experiment) {
 // write writes the result of an experiment, or returns its error.
 func (s shown) write(m *model, e *fencekit.Experiment, f frame.Frame, err error) error {
 	o, whole := m.out, err == nil
+	if whole && s.heat != nil && cli.IsPicture(o.Format()) && !isRare(e) && m.heatColumn() == "" {
+		s.heat.Column = screens.GridMeasure(f, s.setup(m, e, f))
+	}
 	f = o.TakeCaveats(f, s.measures(m)...)
 	if isRare(e) {
 		return s.writeRare(m, e, f, err)
