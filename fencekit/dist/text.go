@@ -14,6 +14,7 @@ import (
 
 	"fence/fencekit/internal/durationtable"
 	"fence/internal/input/duration"
+	"fence/internal/input/filename"
 	"fence/internal/input/infile"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -386,12 +387,8 @@ func (p *parser) suggestQuotes(err error, name string, at int) error {
 func (p *parser) name(want string) (name string, at int) {
 	p.skip()
 	at = p.pos
-	if quoted, err := strconv.QuotedPrefix(p.text[at:]); err == nil && quoted[0] == '"' {
-		p.pos += len(quoted)
-		name, _ = strconv.Unquote(quoted)
-	} else {
-		name = strings.TrimSpace(p.upTo(",)"))
-	}
+	name, rest := filename.Cut(p.text[at:])
+	p.pos = len(p.text) - len(rest)
 	if name == "" {
 		p.fail(at, "want %s", want)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/internal/arith"
+	"fence/internal/input/filename"
 )
 
 // Stops is what a recording says about the times in which a process, or a lock service, stood still. Unlike a distribution it
@@ -67,7 +68,7 @@ func (q request) stops(text string, open Opener) (Stops, error) {
 	from, err := open(name)
 	if err == nil {
 		err = errors.Join(q.readOne(r, from), from.Close())
-	} else if names := matches(name); names != nil {
+	} else if names := filename.Expand(name); names[0] != name {
 		err = q.readAll(r, names, open)
 	}
 	if err != nil {
@@ -87,7 +88,7 @@ func fileAndColumn(text string) (name, column string, err error) {
 			name, column = n, c
 			return dist.Source{Recording: dist.Recording{Name: n, Durations: []time.Duration{0}}}, nil
 		},
-	}.Parse(asFile(text))
+	}.Parse(filename.AsDist(text))
 	return name, column, err
 }
 

@@ -8,12 +8,12 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"strconv"
 	"strings"
 
 	"fence/cmd/fence/internal/cli"
 	"fence/fencekit"
 	"fence/fencekit/lease"
+	"fence/internal/input/filename"
 )
 
 // moved returns the text of the parameters whose recordings are named otherwise in a parameter file of a folder, since
@@ -25,11 +25,12 @@ func (m *model) moved(p *lease.Params, folder string) (map[string]string, error)
 		if m.filed[a.Name] && !m.flags.Changed(a.Name) && m.file != "-" {
 			from = filepath.Dir(m.file)
 		}
-		text, err := renamed(a.Get(p), func(name string) (string, error) {
-			if filepath.IsAbs(name) {
-				return name, nil
+		var err error
+		text := filename.Replace(a.Get(p), func(name string) string {
+			if err == nil && !filepath.IsAbs(name) {
+				name, err = wayFrom(folder, filepath.Join(from, name))
 			}
-			return wayFrom(folder, filepath.Join(from, name))
+			return name
 		})
 		if err != nil {
 			return nil, fmt.Errorf("parameter %s: %w", a.Name, err)
@@ -50,48 +51,6 @@ func wayFrom(folder, file string) (string, error) {
 		to = way
 	}
 	return filepath.ToSlash(to), nil
-}
-
-// renamed gives other names to the files of a distribution's text, as Get writes it.
-func renamed(text string, name func(string) (string, error)) (string, error) {
-	var b strings.Builder
-	for {
-		before, rest, ok := strings.Cut(text, "file(")
-		b.WriteString(before)
-		if !ok {
-			return b.String(), nil
-		}
-		file, rest := word(rest)
-		if quoted, err := strconv.Unquote(file); err == nil {
-			file = quoted
-		}
-		to, err := name(file)
-		if err != nil {
-			return "", err
-		}
-		if strings.ContainsAny(to, `,)"`) || strconv.Quote(to) != `"`+to+`"` || strings.TrimSpace(to) != to {
-			to = strconv.Quote(to)
-		}
-		b.WriteString("file(" + to)
-		if strings.HasPrefix(rest, ",") { // a column may be called anything, file( too
-			var column string
-			column, rest = word(rest[1:])
-			b.WriteString("," + column)
-		}
-		text = rest
-	}
-}
-
-// word cuts a name off a distribution's text: in quotes, or up to a comma or bracket.
-func word(text string) (name, rest string) {
-	if quoted, err := strconv.QuotedPrefix(text); err == nil {
-		return quoted, text[len(quoted):]
-	}
-	end := strings.IndexAny(text, ",)")
-	if end < 0 {
-		end = len(text)
-	}
-	return text[:end], text[end:]
 }
 
 // writeParams writes every parameter as YAML that fencekit.ReadParams reads back, with its meaning.

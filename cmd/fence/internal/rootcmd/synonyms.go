@@ -5,6 +5,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"fence/internal/input/filename"
 )
 
 // This file has the other names that are accepted for flags and algorithms.
@@ -26,7 +28,7 @@ func acceptSynonyms(cmd *cobra.Command) {
 	}
 	if fs.Lookup("pause-p") != nil && fs.Lookup("pauses") == nil { // as in fence advise
 		fs.Func("pauses", "the same as --pause 'file(FILE)'", func(name string) error {
-			return fs.Set("pause", "file("+name+")")
+			return fs.Set("pause", filename.AsDist(name))
 		})
 		fs.Lookup("pauses").Hidden = true
 	}

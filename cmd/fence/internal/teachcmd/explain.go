@@ -23,6 +23,7 @@ import (
 	"fence/fencekit/lesson"
 	"fence/fencekit/logfile"
 	"fence/fencekit/steps"
+	"fence/internal/input/filename"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 	"fence/internal/sliceutil"
@@ -132,7 +133,7 @@ func Explain(a *cli.App) *cobra.Command {
 		if len(args) == 1 && args[0] != worksheet.VectorClocks {
 			args = []string{runinput.WithFamily(args[0])}
 		}
-		return x.explainArguments(args)
+		return x.explainArguments(filename.Expand(args...))
 	}
 	return x.cmd
 }

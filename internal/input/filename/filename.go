@@ -1,0 +1,93 @@
+// Package filename reads and writes the names of files in arguments: as patterns, and inside file(...).
+package filename
+
+import (
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"fence/internal/lazyregexp"
+)
+
+// Expand replaces each pattern by the files that it matches, because Windows shells leave that to the program. The
+// name of an existing file is never a pattern. A pattern without a match stays, so that opening it reports the error.
+func Expand(names ...string) (files []string) {
+	for _, name := range names {
+		var matches []string
+		if _, err := os.Stat(name); err != nil {
+			// A bracket is more often part of a name, as in "logs [old]/*", than a class of characters.
+			matches, _ = filepath.Glob(strings.ReplaceAll(name, "[", "[[]"))
+			if matches == nil {
+				matches, _ = filepath.Glob(name) // a malformed pattern matches nothing
+			}
+		}
+		if matches == nil {
+			matches = []string{name}
+		}
+		files = append(files, matches...)
+	}
+	return files
+}
+
+// AsDist returns the text of a distribution, for an argument that is a file's name or already of the form file(...).
+func AsDist(argument string) string {
+	if _, err := os.Stat(argument); err != nil && strings.HasPrefix(argument, "file(") {
+		return argument
+	}
+	return "file(" + Quote(argument) + ")"
+}
+
+// Quote returns a name in the form that [Cut] reads. It adds quotes only if they are needed.
+func Quote(name string) string {
+	isSpecial := func(r rune) bool { return strings.ContainsRune(`,)"`, r) || !unicode.IsPrint(r) }
+	if name != "" && strings.TrimSpace(name) == name && utf8.ValidString(name) && !strings.ContainsFunc(name, isSpecial) {
+		return name
+	}
+	return strings.NewReplacer(`\\`, `\\`, `\a`, `\x07`, `\b`, `\x08`, `\t`, `\x09`, `\n`, `\x0a`, `\v`, `\x0b`,
+		`\f`, `\x0c`, `\r`, `\x0d`).Replace(strconv.Quote(name))
+}
+
+var (
+	// escaped matches a name in quotes that has only the escapes that Quote writes.
+	escaped = lazyregexp.New(`^"(?:[^"\\]|\\[\\"xuU])*"`)
+	// bare matches a name without quotes. It may have pairs of brackets, but not at its end.
+	bare = lazyregexp.New(`^(?:(?:\([^(),]*\)\s*)+[^,)\s]|[^,)])*`)
+)
+
+// Cut splits a text after the name that begins it. The name is in double quotes, or ends before a comma or a closing
+// bracket. The backslashes of a Windows path, as in "runs\new", are not escapes.
+func Cut(text string) (name, rest string) {
+	quoted := escaped.FindString(text)
+	if name, err := strconv.Unquote(quoted); err == nil {
+		return name, text[len(quoted):]
+	}
+	if parts := strings.SplitN(text, `"`, 3); len(parts) == 3 && parts[0] == "" {
+		return parts[1], parts[2]
+	}
+	name = bare.FindString(text)
+	return strings.TrimSpace(name), text[len(name):]
+}
+
+// Replace returns a text with the name in each file(...) replaced.
+func Replace(text string, replace func(name string) string) string {
+	var b strings.Builder
+	for {
+		before, call, found := strings.Cut(text, "file(")
+		b.WriteString(before)
+		if !found {
+			return b.String()
+		}
+		name, rest := Cut(strings.TrimLeft(call, " "))
+		text = rest
+		if column, ok := strings.CutPrefix(rest, ","); ok { // its name may contain "file(" too
+			_, text = Cut(column)
+		}
+		if to := replace(name); to != name {
+			call = Quote(to) + rest
+		}
+		b.WriteString("file(" + strings.TrimSuffix(call, text))
+	}
+}

@@ -1,0 +1,52 @@
+package filename
+
+import (
+	"os"
+	"strings"
+	"testing"
+)
+
+func TestCut(t *testing.T) {
+	for text, want := range map[string][2]string{
+		`a.csv ,x)`:               {"a.csv", ",x)"},
+		`stalls (1).csv))`:        {"stalls (1).csv", "))"},
+		`a(b.csv) )`:              {"a(b.csv", ") )"},
+		`C:\Files (x86)\new.csv)`: {`C:\Files (x86)\new.csv`, ")"},
+		`"runs\new\a (1).csv")`:   {`runs\new\a (1).csv`, ")"},
+		`"C:\Users\x,y.csv")`:     {`C:\Users\x,y.csv`, ")"},
+		`"\\host\tmp\a.csv")`:     {`\\host\tmp\a.csv`, ")"},
+		`"runs\\new\\a,b.csv",x)`: {`runs\new\a,b.csv`, ",x)"},
+	} {
+		if name, rest := Cut(text); name != want[0] || rest != want[1] {
+			t.Errorf("%s: got %q and %q, want %q", text, name, rest, want)
+		}
+	}
+}
+
+func TestCutReadsWhatQuoteWrites(t *testing.T) {
+	parts := []string{"", "n", " ", "(", ")", ",", `"`, `\`, "\n", "\t", "\xff", "\u202e"}
+	for _, a := range parts {
+		for _, b := range parts {
+			for _, c := range parts {
+				if name, rest := Cut(Quote(a+b+c) + "),1:2s)"); name != a+b+c || rest != "),1:2s)" {
+					t.Errorf("%q: got %q and %q", a+b+c, name, rest)
+				}
+			}
+		}
+	}
+}
+
+func TestExpand(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, name := range []string{"a1.log", "a2.log", "a[1].log"} {
+		if err := os.WriteFile(name, nil, 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for pattern, want := range map[string]string{"a?.log": "a1.log a2.log", "a[12].log": "a1.log a2.log",
+		"a[1].log": "a[1].log", "a[1].*": "a[1].log", "b*": "b*", "[": "[", "-": "-"} {
+		if got := strings.Join(Expand(pattern), " "); got != want {
+			t.Errorf("%s: got %s, want %s", pattern, got, want)
+		}
+	}
+}
