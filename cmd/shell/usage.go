@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -13,6 +14,7 @@ import (
 
 	"fence/internal/display"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 	"fence/internal/usererr"
 )
 
@@ -65,6 +67,9 @@ func usage(c *cobra.Command) error {
 
 // flagError rewrites the errors of package pflag that would not tell a user what to do.
 func flagError(cmd *cobra.Command, err error) error {
+	if args := cmd.Flags().Args(); cmd.HasSubCommands() && len(args) > 0 {
+		return cmp.Or(cmd.ValidateArgs(args), err) // the flag may be right for the command that was meant
+	}
 	if missing, ok := errors.AsType[*pflag.ValueRequiredError](err); ok {
 		return missingValue(cmd, missing.GetFlag())
 	}
@@ -132,21 +137,53 @@ func unknownFlag(cmd *cobra.Command, err error) error {
 	if other := usererr.Counterpart(name, names); other != "" {
 		return fmt.Errorf("%v; use --%s instead", err, other)
 	}
+	hint := usererr.Hint("did you mean --%s? ", name, names)
+	for _, guess := range guessedFlags {
+		if slices.Contains(names, guess[0]) && slices.Contains(strings.Fields(guess[1]), name) {
+			hint = "did you mean --" + guess[0] + "? "
+		}
+	}
 	if unknown.GetSpecifiedShortnames() != "" {
+		return fmt.Errorf("%v; %s%s -h lists the flags", err, hint, cmd.CommandPath())
+	}
+	err = fmt.Errorf("unknown flag --%s; %s%s -h lists the flags", name, hint, cmd.CommandPath())
+	if hint != "" {
 		return err
 	}
-	hint := usererr.Hint("did you mean --%s? ", name, names)
-	if other := onlyCommandWith(cmd.Root(), name); hint == "" && other != nil {
-		hint = other.CommandPath() + " has that flag; "
+	if slices.Contains(names, "set") && !slices.Contains(names, "map") { // it runs algorithms, and reads no logs
+		err = fmt.Errorf("%w\nan algorithm takes its parameters as --set NAME=VALUE", err)
 	}
-	return fmt.Errorf("unknown flag --%s; %s%s -h lists the flags", name, hint, cmd.CommandPath())
+	with := sliceutil.Where(cmd.Root().Commands(), func(c *cobra.Command) bool { return c.Flags().Lookup(name) != nil })
+	if with != nil {
+		paths := sliceutil.Map(with, (*cobra.Command).CommandPath)
+		return fmt.Errorf("%w\n--%s is a flag of %s", err, name, textutil.Few(paths, 3, "and"))
+	}
+	return WithExample(cmd, err)
 }
 
-// onlyCommandWith returns the one subcommand that has a flag, or nil if none or several have it.
-func onlyCommandWith(root *cobra.Command, flag string) *cobra.Command {
-	with := sliceutil.Where(root.Commands(), func(c *cobra.Command) bool { return c.Flags().Lookup(flag) != nil })
-	if len(with) != 1 {
-		return nil
+// guessedFlags pairs flags with the names that people try for them. The errors suggest them; they are not aliases.
+var guessedFlags = [][2]string{
+	{"output", "out save export plot chart graph figure"},
+	{"preset", "system for backend service platform type"},
+	{"trials", "n iterations samples count repeat"},
+	{"clients", "nodes processes"},
+	{"n", "nodes servers"},
+	{"horizon", "duration time"},
+	{"postures", "fencing protection strategy mode"},
+	{"pauses", "gc gc-log gc-pause max-pause"},
+	{"vary", "param sweep range"},
+	{"all", "v verbose full details"},
+	{"version", "v V"},
+}
+
+// WithExample adds to an error the first example in a command's help that has an argument, or else a flag.
+func WithExample(cmd *cobra.Command, err error) error {
+	examples := sliceutil.Where(Examples(cmd), func(line string) bool {
+		return strings.HasPrefix(line, cmd.CommandPath()+" ")
+	})
+	if examples == nil {
+		return err
 	}
-	return with[0]
+	i := slices.IndexFunc(examples, func(line string) bool { return !strings.HasPrefix(line, cmd.CommandPath()+" -") })
+	return fmt.Errorf("%w\nfor example: %s", err, examples[max(i, 0)])
 }

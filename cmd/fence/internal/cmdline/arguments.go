@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"fence/cmd/shell"
 	"fence/internal/sliceutil"
@@ -17,22 +18,31 @@ import (
 
 // NoArgs refuses arguments of a command that takes flags alone.
 func NoArgs(cmd *cobra.Command, args []string) error {
-	if len(args) > 0 {
-		return fmt.Errorf("%s takes no argument, got %q%s", commandName(cmd), args[0], flagHint(cmd, args[0]))
+	if len(args) == 0 {
+		return nil
 	}
-	return nil
+	err := fmt.Errorf("%s takes no argument, got %q", commandName(cmd), args[0])
+	if flag := meantFlag(cmd, args[0]); flag != "" {
+		return fmt.Errorf("%w; did you mean --%s?", err, flag)
+	}
+	return shell.WithExample(cmd, err)
 }
 
-// flagHint names the flag that an argument such as lease=10s or 7 was probably meant for, or returns "".
-func flagHint(cmd *cobra.Command, arg string) string {
+// meantFlag returns the flag and value that an argument such as lease=10s, 7 or etcd was probably meant as, or "".
+func meantFlag(cmd *cobra.Command, arg string) string {
 	name, value, hasValue := strings.Cut(arg, "=")
 	if _, err := strconv.ParseUint(arg, 10, 64); err == nil && cmd.Flags().Lookup("trials") == nil {
 		name, value, hasValue = "seed", arg, true
 	}
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if !hasValue && slices.Contains(f.Annotations["words"], arg) {
+			name, value, hasValue = f.Name, arg, true
+		}
+	})
 	if f := cmd.Flags().Lookup(name); !hasValue || f == nil || f.NoOptDefVal != "" {
 		return ""
 	}
-	return fmt.Sprintf("; did you mean --%s %s?", name, shell.Quoted(value))
+	return name + " " + shell.Quoted(value)
 }
 
 // OneFile refuses anything but one argument, of a command that reads a log.
@@ -58,13 +68,7 @@ func commandName(cmd *cobra.Command) string {
 
 // Needs returns the error for a missing argument. It ends with the first example in the command's help that has one.
 func Needs(cmd *cobra.Command, what string) error {
-	err := fmt.Errorf("%s needs %s", commandName(cmd), what)
-	for _, example := range shell.Examples(cmd) {
-		if !strings.HasPrefix(example, cmd.CommandPath()+" -") {
-			return fmt.Errorf("%w\nfor example: %s", err, example)
-		}
-	}
-	return err
+	return shell.WithExample(cmd, fmt.Errorf("%s needs %s", commandName(cmd), what))
 }
 
 // Group adds subcommands to cmd, which then only shows its help.
@@ -86,12 +90,13 @@ func UnknownCommand(cmd *cobra.Command, args []string) error {
 	names := sliceutil.Map(cmd.Commands(), func(c *cobra.Command) string { return c.Name() })
 	hint := usererr.Hint(" did you mean %q?", args[0], names)
 	for _, c := range cmd.Commands() {
-		if slices.Contains(c.SuggestFor, args[0]) {
-			hint = fmt.Sprintf(" did you mean %q?", c.Name())
-		}
 		if below, _, _ := c.Find(args[:1]); below != c {
 			hint = fmt.Sprintf(" did you mean %q?", c.Name()+" "+below.Name())
 		}
 	}
-	return fmt.Errorf("unknown command %q;%s %s -h lists the commands", args[0], hint, cmd.CommandPath())
+	err := fmt.Errorf("unknown command %q;%s %s -h lists the commands", args[0], hint, cmd.CommandPath())
+	if hint == "" {
+		return shell.WithExample(cmd, err)
+	}
+	return err
 }

@@ -25,7 +25,7 @@ var gridForms = append(cli.TableFormats[:len(cli.TableFormats):len(cli.TableForm
 
 func gridUsage() *cobra.Command {
 	return &cobra.Command{
-		Use: "grid", SuggestFor: []string{"sweep"},
+		Use:   "grid",
 		Short: "Run every combination of the given parameter values, and draw a heat map",
 		Long: `Grid shows how the results depend on several parameters at once. It runs the experiment for every
 combination of the values given with --vary. Separate values with commas, and join several fault sources with a plus

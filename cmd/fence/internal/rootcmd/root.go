@@ -18,6 +18,7 @@ import (
 	"fence/cmd/fence/internal/leasecmd"
 	"fence/cmd/fence/internal/logcmd"
 	"fence/cmd/fence/internal/protocolcmd"
+	"fence/cmd/fence/internal/runinput"
 	"fence/cmd/fence/internal/teachcmd"
 	"fence/cmd/shell"
 )
@@ -54,7 +55,7 @@ func NewRoot(a *cli.App) *cobra.Command {
   fence causality run.log            show which events happened before which, and why
   fence step run.log                 step through the same log event by event
   fence report                       run the essay's whole lease experiment`,
-		Args: cmdline.UnknownCommand,
+		Args: unknownCommand,
 	}
 	version := root.Flags().Bool("version", false, "print the version of the program and of its log format")
 	root.RunE = func(cmd *cobra.Command, _ []string) error {
@@ -101,6 +102,14 @@ func addCommands(a *cli.App, root *cobra.Command) {
 	add("Check Fence itself", leasecmd.Claims, leasecmd.Control, versionCommand, leasecmd.Columns)
 }
 
+// unknownCommand refuses arguments that begin with no command, and suggests what they may have meant.
+func unknownCommand(root *cobra.Command, args []string) error {
+	if hints := runinput.Suggest(root, args...); hints != "" {
+		return fmt.Errorf("unknown command %q; fence -h lists the commands%s", args[0], hints)
+	}
+	return cmdline.UnknownCommand(root, args)
+}
+
 // helpCommand is help that knows when it is asked about something that is not there.
 func helpCommand(root *cobra.Command) *cobra.Command {
 	return &cobra.Command{
@@ -111,7 +120,7 @@ func helpCommand(root *cobra.Command) *cobra.Command {
 			case err != nil:
 				return err
 			case len(rest) > 0 && c == root:
-				return cmdline.UnknownCommand(root, rest)
+				return unknownCommand(root, rest)
 			case len(rest) > 0:
 				return fmt.Errorf("%s has no command %q; %s -h lists its commands", c.CommandPath(), rest[0],
 					c.CommandPath())

@@ -76,12 +76,15 @@ func (in *Input) unknownName(name string) error {
 		known = append(known, f.AlgorithmNames()...)
 	}
 	hint := usererr.Hint(" (did you mean %q?)", name, known)
+	others := Suggest(in.cmd.Root(), name)
 	switch {
 	case in.cmd.Name() == "history" && strings.ContainsAny(name, "(["):
 		return cli.WithHint(fmt.Errorf("%q is not a file; to check it as a history, pass it on standard input", name),
 			[]string{"  echo " + shell.Quoted(name) + " | fence history -"})
 	case in.readsLogs:
 		return fmt.Errorf("%s: there is no such file or folder%s", name, hint)
+	case others != "":
+		return fmt.Errorf("%q is neither a file nor a built-in scenario or algorithm%s", name, others)
 	case in.cmd.Name() == "explain":
 		return fmt.Errorf("%q is neither a file nor a lesson%s\nevery algorithm has a lesson; "+
 			"fence run --list lists the families, and fence run --list mutex lists one family's algorithms", name, hint)

@@ -190,21 +190,10 @@ func explainFlagError(cmd *cobra.Command, err error) error {
 	return cmd.Root().FlagErrorFunc()(cmd, err)
 }
 
-// textbookNames maps the names that courses use for algorithms to their lessons.
-var textbookNames = map[string]string{
-	"two-phase-locking":        "txn/2pl",
-	"strict-two-phase-locking": "txn/strict-2pl",
-	"timestamp-ordering":       "txn/timestamp-basic",
-	"thomas":                   "txn/timestamp-thomas",
-	"thomas-write-rule":        "txn/timestamp-thomas",
-	"two-phase-commit":         "commit/two-phase",
-	"2pc":                      "commit/two-phase",
-}
-
 // explain tells the lesson of an algorithm, or what a file holds.
 func (x *explainer) explain(args []string) error {
 	name := args[0]
-	if known, ok := textbookNames[strings.ToLower(path.Base(name))]; ok {
+	if known, ok := runinput.TextbookNames[strings.ToLower(path.Base(name))]; ok {
 		if _, missing := os.Stat(name); missing != nil {
 			return fmt.Errorf("%s: no such file; the lesson on this algorithm is %s", name, known)
 		}
