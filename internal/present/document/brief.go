@@ -168,7 +168,7 @@ func layoutBlocks(blocks []Block, screen Screen) (lines []Text) {
 func fitBody(blocks []Block, screen Screen, room int) []Text {
 	for {
 		lines := layoutBlocks(blocks, screen)
-		if len(lines) <= room || !dropOptional(blocks) && !dropRows(blocks, len(lines)-room) {
+		if len(lines) <= room || !dropOptional(blocks) && !dropRows(blocks, room) {
 			return lines
 		}
 	}
@@ -195,8 +195,8 @@ func dropOptional(blocks []Block) bool {
 	return false
 }
 
-// dropRows shortens the longest table by up to excess lines, and reports whether it could.
-func dropRows(blocks []Block, excess int) bool {
+// dropRows shortens the longest table by at least one row and to at most room rows, and reports whether it could.
+func dropRows(blocks []Block, room int) bool {
 	longest, at := &Listing{}, 0
 	for i, block := range blocks {
 		if l, ok := block.(*Listing); ok && l != nil && len(l.Rows) > len(longest.Rows) {
@@ -208,7 +208,7 @@ func dropRows(blocks []Block, excess int) bool {
 	}
 	short := *longest
 	short.Rows, short.Keep, short.gaps = nil, nil, map[int]int{}
-	size := max(longest.leastRows(), len(longest.Rows)-excess)
+	size := max(longest.leastRows(), min(len(longest.Rows)-1, room))
 	keep := sliceutil.Distinct(longest.Keep)
 	keep = keep[:min(len(keep), size)]
 	others := size - len(keep)

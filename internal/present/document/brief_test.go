@@ -122,9 +122,11 @@ func TestFitsRequiredAgreesWithWhatIsWritten(t *testing.T) {
 
 func TestNoSentenceIsCut(t *testing.T) {
 	long := strings.Repeat("word ", 500)
-	b := &Brief{Answer: long, Detail: long, Body: []Block{Sentences(long)}, Ran: long, More: long, Command: long}
-	if got := strings.Count(briefText(t, b, Screen{}), "word"); got != 6*500 {
-		t.Errorf("got %d words, want %d", got, 6*500)
+	table := &Listing{Columns: []Column{{Left: true}}, Rows: [][]Cell{{{Text: long}}}}
+	b := &Brief{Answer: long, Detail: long, Body: []Block{table, Sentences(long)}, Ran: long, More: long,
+		Command: long}
+	if got := strings.Count(briefText(t, b, Screen{}), "word"); got != 7*500 {
+		t.Errorf("got %d words, want %d", got, 7*500)
 	}
 }
 

@@ -11,10 +11,10 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// A Listing is the table of a [Brief]. A row is always one line. A column without any text is left out.
+// A Listing is the table of a [Brief]. A column without any text is left out.
 //
 // A Listing that is too wide loses, in this order: the length of its bars, the optional columns that are the same in
-// all rows, the other optional columns from the right, the ends of long left-aligned cells, and its last columns.
+// all rows, the other optional columns from the right, the width of left-aligned columns, and its last columns.
 // It says how many columns of text are missing.
 type Listing struct {
 	Columns []Column
@@ -44,7 +44,7 @@ type Column struct {
 	Head     string        // may have several lines; a Listing without any has no heading
 	Style    display.Style // of Head; dim by default
 	Group    string        // a heading over neighbouring columns that have the same one
-	Left     bool          // aligned to the left, and cut if necessary; numbers are aligned to the right
+	Left     bool          // aligned to the left, and wrapped if necessary; numbers are aligned to the right
 	Optional bool          // may be left out to save room
 	Bar      int           // if not 0, the column has bars, and this is their full length; only a terminal shows it
 }
@@ -203,7 +203,7 @@ func (l *Listing) layout(screen Screen) []Text {
 		}
 		lines = append(lines, rowOf(columns, func(c placedColumn) Span {
 			return Span{row[c.index].content(c.Bar), row[c.index].Style}
-		}))
+		})...)
 	}
 	switch {
 	case l.Omitted > 0 && dropped > 0:
@@ -238,13 +238,36 @@ func headings(columns []placedColumn) (lines []Text) {
 				return Span{}
 			}
 			return Span{c.head[len(c.head)-above], cmp.Or(c.Style, display.Dim)}
-		}))
+		})...)
 	}
 	return slices.DeleteFunc(lines, func(line Text) bool { return line.render(false) == "" })
 }
 
-// rowOf aligns an escaped text in each column.
-func rowOf(columns []placedColumn, cell func(placedColumn) Span) (line Text) {
+// rowOf returns the lines of a row. A cell that is too wide is wrapped, unless it is a single name, which is shortened.
+func rowOf(columns []placedColumn, cell func(placedColumn) Span) (lines []Text) {
+	wrapped, height := map[int][]string{}, 1
+	for _, c := range columns {
+		text := cell(c).Text
+		wrapped[c.index] = []string{text}
+		if display.Width(text) > c.width && strings.Contains(strings.TrimSpace(text), " ") {
+			parts := Styled(text, 0).hang(nil, c.width)
+			wrapped[c.index] = sliceutil.Map(parts, func(t Text) string { return t.render(false) })
+		}
+		height = max(height, len(wrapped[c.index]))
+	}
+	for k := range height {
+		lines = append(lines, lineOf(columns, func(c placedColumn) Span {
+			if k >= len(wrapped[c.index]) {
+				return Span{}
+			}
+			return Span{wrapped[c.index][k], cell(c).Style}
+		}))
+	}
+	return lines
+}
+
+// lineOf aligns an escaped text in each column.
+func lineOf(columns []placedColumn, cell func(placedColumn) Span) (line Text) {
 	for _, c := range columns {
 		s := cell(c)
 		if display.Width(s.Text) > c.width {
