@@ -220,10 +220,27 @@ func TestNotesAndNamedReportsAreNotReplaced(t *testing.T) {
 	}
 }
 
+func TestFileArgumentsTakeAnyNameAndExpandPatterns(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, name := range []string{"stalls (1).csv", "a, b [2].csv", "file(1).csv"} {
+		WriteFile(t, name, somePauses)
+		MustRun(t, "compare", "--trials", "2", "--pauses", name)
+		MustRun(t, "grid", "--trials", "2", "--vary", `pause=1s,file("`+name+`")`)
+	}
+	MustRun(t, Words("lanes --seed 7 -o run.log")...)
+	MustRun(t, Words("explain mutex/ricart-agrawala --variant 1,2 --question -o sheets")...)
+	for pattern, named := range map[string]string{"audit *.log": "audit run.log", "explain sheets/*": "explain sheets"} {
+		got, want := Fence(Words(pattern+" -f json")...), Fence(Words(named+" -f json")...)
+		if got != want || got.Out == "" {
+			t.Errorf("%s: got %v, want %v", pattern, got, want)
+		}
+	}
+}
+
 func TestAFileNameWithBracketsGetsAHint(t *testing.T) {
 	t.Chdir(t.TempDir())
 	WriteFile(t, "pauses (1).csv", somePauses)
-	hints := map[string]bool{"file(pauses (1).csv)": true, "file(a, b.csv)": true, "file(x.csv,ms)": false}
+	hints := map[string]bool{"file(pauses (1))": true, "file(a, b.csv)": true, "file(x.csv,ms)": false}
 	for text, hinted := range hints {
 		if r := Fence("compare", "--pause", text); strings.Contains(r.Errors, `file("pauses (1).csv")`) != hinted {
 			t.Errorf("%s: hint wanted: %v; got %s", text, hinted, r.Errors)

@@ -43,7 +43,8 @@ func AsDist(argument string) string {
 // Quote returns a name in the form that [Cut] reads. It adds quotes only if they are needed.
 func Quote(name string) string {
 	isSpecial := func(r rune) bool { return strings.ContainsRune(`,)"`, r) || !unicode.IsPrint(r) }
-	if name != "" && strings.TrimSpace(name) == name && utf8.ValidString(name) && !strings.ContainsFunc(name, isSpecial) {
+	if name != "" && strings.TrimSpace(name) == name && utf8.ValidString(name) &&
+		!strings.ContainsFunc(name, isSpecial) {
 		return name
 	}
 	return strings.NewReplacer(`\\`, `\\`, `\a`, `\x07`, `\b`, `\x08`, `\t`, `\x09`, `\n`, `\x0a`, `\v`, `\x0b`,

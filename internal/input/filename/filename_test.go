@@ -50,3 +50,17 @@ func TestExpand(t *testing.T) {
 		}
 	}
 }
+
+func TestReplace(t *testing.T) {
+	up := func(name string) string { return "../" + name }
+	for _, c := range [][2]string{
+		{"uniform(1s,2s)", "uniform(1s,2s)"}, {"file(a.csv)", "file(../a.csv)"},
+		{"file(a.csv,x_ms)", "file(../a.csv,x_ms)"}, {`file("a)b",x)`, `file("../a)b",x)`},
+		{`file(a.csv,"file(b")`, `file(../a.csv,"file(b")`}, {"file(a.csv,file(b)", "file(../a.csv,file(b)"},
+		{`mix(1:file(a,x),2:file("b ",y))`, `mix(1:file(../a,x),2:file("../b ",y))`},
+	} {
+		if got := Replace(c[0], up); got != c[1] {
+			t.Errorf("%s: got %s, want %s", c[0], got, c[1])
+		}
+	}
+}

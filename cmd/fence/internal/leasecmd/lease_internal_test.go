@@ -29,20 +29,6 @@ func TestRunOutNamesAFew(t *testing.T) {
 	}
 }
 
-func TestRenamedFilesOfADistribution(t *testing.T) {
-	up := func(name string) (string, error) { return "../" + name, nil }
-	for _, c := range [][2]string{
-		{"uniform(1s,2s)", "uniform(1s,2s)"}, {"file(a.csv)", "file(../a.csv)"},
-		{"file(a.csv,x_ms)", "file(../a.csv,x_ms)"}, {`file("a)b",x)`, `file("../a)b",x)`},
-		{`file(a.csv,"file(b")`, `file(../a.csv,"file(b")`}, {"file(a.csv,file(b)", "file(../a.csv,file(b)"},
-		{`mix(1:file(a,x),2:file("b ",y))`, `mix(1:file(../a,x),2:file("../b ",y))`},
-	} {
-		if got, err := renamed(c[0], up); got != c[1] || err != nil {
-			t.Errorf("%s: got %s, %v, want %s", c[0], got, err, c[1])
-		}
-	}
-}
-
 func TestFlagsLeftOutOfACommand(t *testing.T) {
 	for _, c := range [][2]string{
 		{"lanes --seed 7 --pick window -o x.svg", "lanes -o x.svg"}, {"lanes --seed=7 --pick=window", "lanes"},
