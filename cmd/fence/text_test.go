@@ -122,3 +122,13 @@ func TestNoMessageFloods(t *testing.T) {
 		}
 	}
 }
+
+func TestLaTeXHasNoTextDrawings(t *testing.T) {
+	const grid = "grid --vary lease=3s,4s --vary margin=0s,1s --trials 2"
+	for _, line := range []string{grid, grid + " --heat refused", "causality checkout"} {
+		out := MustRun(t, Words(line+" -f tex")...)
+		if !strings.Contains(out, `\begin{tabular`) || strings.Contains(out, `\begin{verbatim}`) {
+			t.Errorf("%s: want only a table, got\n%s", line, out)
+		}
+	}
+}

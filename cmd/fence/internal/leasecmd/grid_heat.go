@@ -109,8 +109,11 @@ func (h *heat) ready(fs *pflag.FlagSet, o *cli.Output, rare bool) error {
 			o.App.Remark("no heat map: it needs two or more parameters, but --vary names only %s", varies)
 		}
 		return nil
-	case asked && o.IsData():
-		o.App.Remark("no heat map: the format %s holds only the table's rows", o.Format())
+	case o.IsData() || o.Format() == "tex":
+		if asked {
+			o.App.Remark("no heat map: the format %s holds only the table's rows", o.Format())
+		}
+		return nil
 	}
 	h.maps = h.draw(o)
 	return nil
@@ -155,15 +158,12 @@ func (h *heat) known(rare bool) error {
 var usualFigures = []string{"abort_pct", "unlocked_applied", "work_destroyed", "refused", "both_held_ms"}
 
 // draw returns what draws the maps of a frame: the last axis across, the one before it down, and a map for each
-// combination of the others and each posture. LaTeX's typewriter face has no shades, and gets those of ASCII.
+// combination of the others and each posture.
 func (h *heat) draw(o *cli.Output) func(f frame.Frame) (string, error) {
 	n := len(h.Axes)
 	drawing := frame.Heat{Across: h.Axes[n-1], Down: h.Axes[n-2], Facets: append(h.Axes[:n-2:n-2], "posture"),
 		Log: h.Log, ASCII: h.ascii, Width: document.Wide}
-	switch {
-	case o.Format() == "tex":
-		drawing.ASCII, drawing.Width = true, document.Typewritten
-	case (o.Format() == "table" || o.Format() == "heat") && !o.IsFile():
+	if (o.Format() == "table" || o.Format() == "heat") && !o.IsFile() {
 		drawing.Width = o.App.Screen().Width
 	}
 	return func(f frame.Frame) (string, error) {

@@ -58,9 +58,12 @@ func ResolveWidth(o *cli.Output, width string) (int, error) {
 	return n, err
 }
 
-// TextLanes draws a log as text. LaTeX sets only ASCII verbatim.
+// TextLanes draws a log as text. It draws nothing for LaTeX, where that would be a float without a caption.
 func TextLanes(o *cli.Output, l *trace.Log, width int) string {
-	return trace.ASCII(l, trace.Lanes{Width: width, Unicode: o.Format() != "tex"})
+	if o.Format() == "tex" {
+		return ""
+	}
+	return trace.ASCII(l, trace.Lanes{Width: width, Unicode: true})
 }
 
 // Log writes a log with one of [LogWriters] or a similar function.
