@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/recordings"
+	"fence/internal/input/filename"
 )
 
 // Recorded reads a recording of pauses and returns a frame with the column pause_ms and one row per pause, in file
@@ -21,7 +22,7 @@ func Recorded(path string) (frame.Frame, error) {
 	}
 	column := frame.ColumnOf("pause_ms", r.Durations, func(d time.Duration) float64 { return milliseconds(float64(d)) })
 	f := frame.Must(frame.New(column.WithMeta(frame.Meta{Unit: "ms", Meaning: "how long a thread was stopped"})))
-	caption := fmt.Sprintf("%s pauses of %s", grouped(len(r.Durations)), r.Name)
+	caption := fmt.Sprintf("%s pauses of %s", grouped(len(r.Durations)), filename.Recorded(r.Name))
 	if rate := r.Rate(); rate > 0 {
 		caption += fmt.Sprintf(", %.4g per second of running time", rate)
 	} else {

@@ -7,6 +7,7 @@ import (
 
 	"gonum.org/v1/plot/vg"
 
+	"fence/internal/input/filename"
 	"fence/plots/internal/canvas"
 )
 
@@ -80,7 +81,7 @@ func (f *Figure) metadata() canvas.Metadata {
 	m.Add("Software", f.Origin.Program)
 	m.Add("Command", f.Origin.Command)
 	m.Add("Seed", f.Origin.Seed)
-	m.Add("Parameters", f.Origin.Params)
+	m.Add("Parameters", filename.RecordedIn(f.Origin.Params))
 	m.Add("Controls", f.controls)
 	m.Add("Key", canvas.PlainText(f.key.Expand(f.key.List(), false)))
 	return m

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
+	"fence/internal/input/filename"
 	"fence/internal/sliceutil"
 )
 
@@ -31,7 +32,8 @@ func summary(l *trace.Log) []string {
 		return cmp.Or(strings.Join(words, " "), "all 0")
 	}
 	changed, remarks := reviewLog(l)
-	lines := []string{"Parameters that differ from the defaults: " + cmp.Or(strings.Join(changed, " "), "none"),
+	settings := filename.RecordedIn(strings.Join(changed, " "))
+	lines := []string{"Parameters that differ from the defaults: " + cmp.Or(settings, "none"),
 		"Totals for the run: " + line(true), "Other counters of the audit: " + line(false)}
 	if leadOf(l) > 0 {
 		lines = append(lines, leadSummary(l))

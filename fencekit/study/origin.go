@@ -181,6 +181,7 @@ func recordedOrigin(path string) origin {
 
 // goCall formats a call whose arguments are some names followed by some strings.
 func goCall(function string, names, texts []string) string {
+	texts = provenance.Arguments(texts)
 	return function + "(" + strings.Join(slices.Concat(names, sliceutil.Map(texts, strconv.Quote)), ", ") + ")"
 }
 

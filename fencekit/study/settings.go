@@ -15,6 +15,7 @@ import (
 	"fence/internal/evidence"
 	"fence/internal/experiment/captions"
 	"fence/internal/experiment/papertable"
+	"fence/internal/experiment/provenance"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/experiment/sweepspec"
 	"fence/internal/input/duration"
@@ -31,6 +32,7 @@ import (
 //
 //	t.Parameters().Where("parameter", "lease", "clients").Save("parameters.tex")
 func (t Table) Parameters() Table {
+	t.f = provenance.Rows(t.f)
 	sweeps := t.origins()
 	parts := sliceutil.Map(sweeps, t.rowsOf)
 	if len(sweeps) == 1 && t.look.Across != "" {

@@ -33,7 +33,7 @@ var readNoInputs = []string{
 	"backend", "drill", "servers", "worker", // module live: its own stores, servers and processes
 	// These are not part of any command.
 	"cmd/fence/internal/clitest", "internal/lint/released", "scripts/...", "test/bench/...", "test/interop/...",
-	"internal/golden",
+	"internal/golden", "internal/testenv FilesWith",
 }
 
 // checkInputs finds files that are read or written past the guard of the inputs.

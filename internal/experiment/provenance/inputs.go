@@ -2,8 +2,8 @@ package provenance
 
 import (
 	"encoding/hex"
-	"path/filepath"
 
+	"fence/internal/input/filename"
 	"fence/internal/input/infile"
 	"fence/internal/input/jsonobject"
 	"fence/internal/sliceutil"
@@ -17,20 +17,11 @@ type Input struct {
 
 // NewInput returns the input with the given digest, which is zero if it is unknown.
 func NewInput(path string, digest infile.Digest) Input {
-	in := Input{Name: Name(path)}
+	in := Input{Name: filename.Recorded(path)}
 	if digest != (infile.Digest{}) {
 		in.SHA256 = hex.EncodeToString(digest[:])
 	}
 	return in
-}
-
-// Name returns the name under which a file is recorded. An absolute path loses its folders, because they differ between
-// machines and may reveal the author of a blind submission.
-func Name(path string) string {
-	if filepath.IsAbs(path) {
-		return filepath.Base(path)
-	}
-	return filepath.ToSlash(filepath.Clean(path))
 }
 
 // Inputs returns the files that a command has read since its guard was made.

@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/evidence"
+	"fence/internal/input/filename"
 	"fence/internal/sliceutil"
 )
 
@@ -53,7 +54,7 @@ func Notes(p *lease.Params) (notes []string) {
 		n := len(r.Durations)
 		notes = append(notes, fmt.Sprintf("the model has no %s above %v (the longest in %s), and a sample of %s "+
 			"shows only that longer ones are rarer than 3 in %s",
-			r.noun, slices.Max(r.Durations).Round(time.Microsecond), r.Name,
+			r.noun, slices.Max(r.Durations).Round(time.Microsecond), filename.Recorded(r.Name),
 			frame.Counted(n, r.noun), frame.Grouped(int64(n))))
 	}
 	return notes

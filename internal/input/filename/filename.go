@@ -1,4 +1,4 @@
-// Package filename reads and writes the names of files in arguments: as patterns, and inside file(...).
+// Package filename reads and writes the names of files as patterns, inside file(...), and as results record them.
 package filename
 
 import (

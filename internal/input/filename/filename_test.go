@@ -2,6 +2,7 @@ package filename
 
 import (
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -61,6 +62,20 @@ func TestReplace(t *testing.T) {
 	} {
 		if got := Replace(c[0], up); got != c[1] {
 			t.Errorf("%s: got %s, want %s", c[0], got, c[1])
+		}
+	}
+}
+
+func TestRecordedIn(t *testing.T) {
+	home := filepath.ToSlash(t.TempDir())
+	for text, want := range map[string]string{
+		`pause file(~/x (1)/p.csv,a/b) and lease/2`: `pause file(p.csv,a/b) and lease/2`,
+		`{"pause":"file(\"~/a, b/p (1).csv\")"}`:    `{"pause":"file(\"p (1).csv\")"}`,
+		`file(~/a/x/p.csv),file(~/b/x/p.csv)`:       `file(a/x/p.csv),file(b/x/p.csv)`,
+		`file(p.csv),file(~/b/p.csv),file(./c/q)`:   `file(p.csv),file(p.csv),file(./c/q)`,
+	} {
+		if got := RecordedIn(strings.ReplaceAll(text, "~", home)); got != want {
+			t.Errorf("%s: got %s, want %s", text, got, want)
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"sync"
 
 	"fence/fencekit/outfile"
+	"fence/internal/input/filename"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 )
@@ -30,7 +31,7 @@ func (r *Report) Save(ctx context.Context, folder *outfile.Folder) error {
 		"report.md": written(&page, "md"), "index.html": func() ([]byte, error) { return r.index(ctx, &page) },
 		"report" + views.Beside: func() ([]byte, error) {
 			b, err := json.MarshalIndent(r.origins, "", "  ")
-			return append(b, '\n'), err
+			return []byte(filename.RecordedIn(string(b)) + "\n"), err
 		},
 	}
 	for _, t := range r.tables {

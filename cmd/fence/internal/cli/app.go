@@ -86,8 +86,8 @@ func (a *App) RemarkWithCode(text string, code []string) {
 	}
 }
 
-// CommandLine returns the command line as it was given.
-func (a *App) CommandLine() string { return QuotedCommand(a.Args) }
+// CommandLine returns the command line as results record it, without the folders of absolute paths.
+func (a *App) CommandLine() string { return QuotedCommand(provenance.Arguments(a.Args)) }
 
 // QuotedCommand returns a command line of fence, quoted for a shell.
 func QuotedCommand(args []string) string {

@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/internal/evidence"
 	"fence/internal/experiment/caveats"
+	"fence/internal/experiment/provenance"
 	"fence/internal/present/document"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -30,8 +31,11 @@ func (a *App) remarkCaveats() {
 
 // TakeCaveats makes the writers add the caveats of a frame. It returns the frame without them, so that no caption
 // repeats one; a data file keeps them in its notes. A screen or picture shows the named columns, or else those that the
-// frame shows by default.
+// frame shows by default. Except on a screen, the frame also loses the folders of absolute paths.
 func (o *Output) TakeCaveats(f frame.Frame, shown ...string) frame.Frame {
+	if !o.isScreen() {
+		f = provenance.Rows(f)
+	}
 	o.result, o.shown = f, shown
 	if o.IsData() {
 		return f

@@ -15,6 +15,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/experiment/provenance"
 	"fence/internal/experiment/rareresult"
 	"fence/internal/experiment/sweepspec"
 	"fence/internal/present/document"
@@ -177,6 +178,9 @@ func (m *model) lanesCommand(f frame.Frame, row int, seed uint64) string {
 		}
 	}
 	posture := frame.Must(frame.Cell[string](f, "posture", row))
+	if m.out.IsFile() {
+		args = provenance.Arguments(args)
+	}
 	return cli.QuotedCommand(append(args, "--posture", posture, "--seed", strconv.FormatUint(seed, 10)))
 }
 
