@@ -202,6 +202,10 @@ func (l *Listing) layout(screen Screen) []Text {
 			lines = append(lines, Styled("… "+frame.Counted(l.gaps[i], "more row"), display.Dim))
 		}
 		lines = append(lines, rowOf(columns, func(c placedColumn) Span {
+			isRepeat := c.index == 0 && i > 0 && l.gaps[i] == 0 && row[0] == l.Rows[i-1][0]
+			if isRepeat && display.Width(row[0].Text) > c.width {
+				return Span{} // wrapping the same label again would cost rows
+			}
 			return Span{row[c.index].content(c.Bar), row[c.index].Style}
 		})...)
 	}

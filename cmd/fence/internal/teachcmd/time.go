@@ -21,11 +21,11 @@ import (
 func Time(a *cli.App) *cobra.Command {
 	all := []*cobra.Command{
 		bandCommand(a, "offsets",
-			"Show each clock's offset from true time during a run, and its guaranteed error bound",
+			"Show each clock's offset from true time, and its error bound",
 			clocksync.Offsets, plots.Band{Title: "How far each clock is from true time", X: "time_s",
 				Y: "offset_ms", By: "clock", Joined: true, BandName: "guaranteed bound",
 				XLabel: "time (s)", YLabel: "offset from true time (ms)"}),
-		bandCommand(a, "wedge", "Show how the error of a measured clock offset depends on the round-trip time",
+		bandCommand(a, "wedge", "Show how a measured offset's error depends on the round trip",
 			clocksync.Samples, plots.Band{Title: "How the error depends on the round trip", X: "delay_ms",
 				Y: "error_ms", BandName: "wedge ± d/2", XLabel: "round trip d (ms)",
 				YLabel: "error θ − true offset (ms)"}),
@@ -39,14 +39,14 @@ func Time(a *cli.App) *cobra.Command {
 	}
 	var apart, skew time.Duration
 	var drift, speed, distance float64
-	fs := lesson("precision", "How precise is each synchronisation method, and how often does it misorder events?",
+	fs := lesson("precision", "How precise is each method, and does it misorder events?",
 		func(ctx context.Context) (frame.Frame, error) { return clocksync.Precision(ctx, apart) }).Flags()
 	fs.DurationVar(&apart, "apart", 5*time.Millisecond, "the time between the two events to be ordered")
-	fs = lesson("seismic", "Which synchronisation method is precise enough for sensors to locate an earthquake?",
+	fs = lesson("seismic", "Which method is precise enough to locate an earthquake?",
 		func(ctx context.Context) (frame.Frame, error) { return clocksync.Seismic(ctx, speed, distance) }).Flags()
 	fs.Float64Var(&speed, "speed", 10, "the speed of the seismic wave, in `km/s`")
 	fs.Float64Var(&distance, "distance", 1, "the largest acceptable error of the position, in `km`")
-	fs = lesson("resync", "How often must clocks be resynchronised to stay within a given skew?",
+	fs = lesson("resync", "How often must clocks be resynchronised for a given skew?",
 		func(ctx context.Context) (frame.Frame, error) { return clocksync.Resynchronise(ctx, skew, drift) }).Flags()
 	fs.DurationVar(&skew, "skew", time.Millisecond, "the largest acceptable difference between two clocks")
 	fs.Float64Var(&drift, "drift", 1, "the largest rate error of a clock, in `ppm`")
@@ -83,7 +83,7 @@ func bandCommand(a *cli.App, name, question string, rows func(*trace.Log) (frame
 
 func errorsCommand(a *cli.App) *cobra.Command {
 	cmd := &cobra.Command{Use: "errors",
-		Short: "Show the error distribution of each synchronisation method (best as a picture)", Args: cmdline.NoArgs}
+		Short: "Show the error distribution of each synchronisation method", Args: cmdline.NoArgs}
 	o := render.NewDrawableOutput(a, cmd, "show every machine")
 	cmd.RunE = o.RunE(func([]string) error {
 		f, err := clocksync.Errors(a.Ctx)
