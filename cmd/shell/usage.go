@@ -132,6 +132,9 @@ func unknownFlag(cmd *cobra.Command, err error) error {
 	if isFormat(cmd, name) {
 		return fmt.Errorf("unknown flag --%s; to choose the format, use -f %[1]s", name)
 	}
+	if strings.Contains(cmd.Use, " ") && slices.Contains([]string{"file", "log", "logs", "input"}, name) {
+		return WithExample(cmd, fmt.Errorf("unknown flag --%s; give the file as an argument", name))
+	}
 	var names []string
 	cmd.Flags().VisitAll(func(f *pflag.Flag) { names = append(names, f.Name) })
 	if other := usererr.Counterpart(name, names); other != "" {
@@ -178,9 +181,7 @@ var guessedFlags = [][2]string{
 
 // WithExample adds to an error the first example in a command's help that has an argument, or else a flag.
 func WithExample(cmd *cobra.Command, err error) error {
-	examples := sliceutil.Where(Examples(cmd), func(line string) bool {
-		return strings.HasPrefix(line, cmd.CommandPath()+" ")
-	})
+	examples := sliceutil.Where(Examples(cmd), func(line string) bool { return line != cmd.CommandPath() })
 	if examples == nil {
 		return err
 	}

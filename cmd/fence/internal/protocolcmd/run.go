@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -90,6 +91,8 @@ func Run(a *cli.App) *cobra.Command {
 			switch {
 			case r.list && len(args) > 1:
 				return errors.New("run --list takes at most one family")
+			case len(args) == 2 && slices.Contains(runinput.AlgorithmsNamed(args[1]), args[0]+"/"+args[1]):
+				return fmt.Errorf("run takes one name; did you mean %s/%s?", args[0], args[1])
 			case !r.list && len(args) != 1:
 				return cmdline.Needs(cmd,
 					fmt.Sprintf("one scenario or algorithm, got %d; fence run --list lists them", len(args)))

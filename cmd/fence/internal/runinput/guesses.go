@@ -27,7 +27,8 @@ var guesses = []struct{ words, purpose, command string }{
 	{"plot chart draw figure render visualize visualise viz", "draw a result, add -o FILE", "margin -o margin.png"},
 	{"timeline diagram trace visualize visualise viz", "draw one trial", "lanes -o trial.png"},
 	{"export save csv json table", "save a result, add -o FILE", "compare -o results.csv"},
-	{"notebook notebooks nb jupyter kernel install setup serve server ui gui web open repl", "open the notebooks", "lab"},
+	{"notebook notebooks nb jupyter kernel install setup serve server ui gui web open repl",
+		"open the notebooks", "lab"},
 	{"play animate replay view web ui gui", "step through a run in a browser", "player -o player.html"},
 	{"analyze analyse check verify validate inspect diagnose debug investigate parse import scan log logs incident " +
 		"postmortem", "find what went wrong in a log", "audit FILE"},
