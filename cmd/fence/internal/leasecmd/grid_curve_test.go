@@ -14,6 +14,7 @@ func TestCurveOfAGridHasIntervalsAndATrend(t *testing.T) {
 		grid + "3s,3100ms --trials 20": {
 			"Work destroyed by lease with no protection\n",
 		},
-		"grid --vary margin=0s,1s --trials 150 --end cut": {"a rise from 25.3 to 48.3 % with an expiry check"},
+		"grid --vary margin=0s,1s --trials 150 --end cut --heat abort_pct": {
+			"a rise from 25.3 to 48.3 % with an expiry check"},
 	})
 }

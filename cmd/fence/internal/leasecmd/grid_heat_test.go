@@ -76,7 +76,7 @@ func TestTitlesOfMaps(t *testing.T) {
 
 		"--vary lease=2s,3s": "Writes aborted by lease",
 	} {
-		out := MustRun(t, Words("grid --trials 2 -f svg "+args)...)
+		out := MustRun(t, Words("grid --trials 2 --heat abort_pct -f svg "+args)...)
 		if !strings.Contains(out, "<title>"+want+"</title>") {
 			t.Errorf("%s: want the title %q, got\n%.600s", args, want, out)
 		}

@@ -1,6 +1,7 @@
 package leasecmd
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -53,7 +54,7 @@ func TestRareMargins(t *testing.T) {
 func TestTheChosenMarginTakesItsPlace(t *testing.T) {
 	e, d := fencekit.New(), &marginFlags{list: "0s..2s/1s", text: "1500ms"}
 	cmd := Margin(&cli.App{Ctx: t.Context()})
-	if err := cmd.Flags().Set("chosen", d.text); err != nil {
+	if err := errors.Join(cmd.Flags().Set("margins", d.list), cmd.Flags().Set("chosen", d.text)); err != nil {
 		t.Fatal(err)
 	}
 	got, err := d.margins(&model{flags: cmd.Flags(), out: cli.NewStdout(nil, cmd, "svg")}, &e)
