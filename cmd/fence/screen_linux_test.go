@@ -58,6 +58,7 @@ func TestEveryQuestionToASweepFitsAScreen(t *testing.T) {
 	testenv.Slow(t)
 	t.Setenv("NO_COLOR", "1")
 	p := OpenPTY(t)
+	rowOrGap := regexp.MustCompile(`(?m)^ *\d+ m?s  |^… .* more rows?`)
 	for _, model := range []string{"", "--rmw --failover lossy --postures all", "--sources none", "--clients 1"} {
 		for _, trials := range []string{"--trials 1", "--trials 20", "--trials 20 --sampling rare"} {
 			for _, line := range []string{"compare", "margin", "grid --vary gap=1ms..9ms/1ms",
@@ -68,7 +69,12 @@ func TestEveryQuestionToASweepFitsAScreen(t *testing.T) {
 					model = strings.ReplaceAll(model, " all", " check+fencing,check")
 				}
 				args := Words(line + " " + model + " " + trials + " -q")
-				out, _ := p.Screen(args...)
+				out, code, lines := p.Shows(80, args...)
+				// Only requested rows beyond the first three, and the gaps between them, may make it scroll.
+				extra := max(0, len(rowOrGap.FindAllString(out, -1))-3)
+				if code != 0 || lines-extra > 23 || strings.Count(out, "\n") != lines {
+					t.Errorf("%v: exit code %d and %d lines:\n%s", args, code, lines, out)
+				}
 				first, _, _ := strings.Cut(out, "\n")
 				if strings.Contains(out, "NaN") || !strings.HasPrefix(Unwrapped(MustRun(t, args...)), first) {
 					t.Errorf("%v: has NaN, or a pipe begins with another answer:\n%s", args, out)
