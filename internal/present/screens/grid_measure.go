@@ -168,13 +168,21 @@ func (m measure) versusScreen() *document.Brief {
 	if !m.has(counter + "_diff") {
 		counter = m.damage.column
 	}
+	rate, head := counter+"_per_trial", m.Label(counter)+"\nper trial"
+	if own := strings.TrimSuffix(strings.TrimSuffix(m.column, "_diff"), "_ratio"); m.has(own + "_diff") {
+		counter, rate, head = own, own+"_per_trial", m.Label(own)+"\nper trial"
+		if !m.has(rate) { // it is a rate itself
+			rate, head = own, twoLines(m.Label(own))
+		}
+	}
 	d := differencesOf(m.View, counter+"_diff")
 	listing := m.labelled(m.axes)
-	addColumn(listing, document.Column{Head: "aborted", Optional: true}, m.Having(),
-		func(i int) document.Cell { return document.Cell{Text: percent(m.Number("abort_pct", i))} })
-	addColumn(listing, document.Column{Head: m.Label(counter) + "\nper trial", Optional: true}, m.Having(),
+	if rate != "abort_pct" {
+		addColumn(listing, document.Column{Head: "aborted", Optional: true}, m.Having(),
+			func(i int) document.Cell { return document.Cell{Text: percent(m.Number("abort_pct", i))} })
+	}
+	addColumn(listing, document.Column{Head: head, Optional: true}, m.Having(),
 		func(i int) document.Cell {
-			rate := counter + "_per_trial"
 			return document.Cell{Text: cmp.Or(m.NoneSeen(rate, i), threeDigits(m.Number(rate, i)))}
 		})
 	d.addColumns(listing, m.Having())

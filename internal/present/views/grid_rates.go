@@ -40,7 +40,9 @@ func GridRates(f frame.Frame, axes []string, differences bool) *document.Table {
 	s := list(strings.Join(axes, " ")+" posture", append(figures, shared("abort_pct"))...)(f)
 	s.Legend = legend([]figure{plainly("work_destroyed")})
 	note := "Brackets show 95 % confidence intervals."
-	if slices.ContainsFunc(names, func(name string) bool { return strings.HasSuffix(name, "_diff") }) {
+	compared := sliceutil.Where(names, func(name string) bool { return strings.HasSuffix(name, "_diff") })
+	hasOtherUnit := func(name string) bool { return !has(strings.TrimSuffix(name, "_diff") + "_per_trial") }
+	if compared != nil && !slices.ContainsFunc(compared, hasOtherUnit) {
 		note += " A difference is the change per trial, compared with the baseline."
 	}
 	if s.Notes != nil { // a single trial has no intervals
