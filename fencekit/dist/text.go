@@ -358,7 +358,12 @@ func (p *parser) file() Dist {
 	name, at := p.name("the name of a file")
 	column := ""
 	if p.accept(',') {
-		column, _ = p.name("the name of a column")
+		p.skip()
+		if quoted, rest, ok := filename.CutQuoted(p.text[p.pos:]); ok && quoted != "" { // it is no Windows path
+			column, p.pos = quoted, len(p.text)-len(rest)
+		} else {
+			column, _ = p.name("the name of a column")
+		}
 	}
 	if p.err != nil {
 		return Dist{}

@@ -41,9 +41,12 @@ func each(list string, spelledOut func(item string) ([]string, error)) (all []st
 
 // split splits a list at the commas that stand outside parentheses.
 func split(list string) (out []string) {
-	depth, from := 0, 0
+	depth, from, inQuotes := 0, 0, false
 	for i, c := range list {
 		switch {
+		case c == '"' && depth > 0 && list[i-1] != '\\':
+			inQuotes = !inQuotes
+		case inQuotes: // the name of a file may have any character
 		case c == '(':
 			depth++
 		case c == ')':

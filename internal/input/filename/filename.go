@@ -17,7 +17,7 @@ import (
 func Expand(names ...string) (files []string) {
 	for _, name := range names {
 		var matches []string
-		if _, err := os.Stat(name); err != nil {
+		if !exists(name) {
 			// A bracket is more often part of a name, as in "logs [old]/*", than a class of characters.
 			matches, _ = filepath.Glob(strings.ReplaceAll(name, "[", "[[]"))
 			if matches == nil {
@@ -32,10 +32,20 @@ func Expand(names ...string) (files []string) {
 	return files
 }
 
-// AsDist returns the text of a distribution, for an argument that is a file's name or already of the form file(...).
+func exists(name string) bool {
+	_, err := os.Stat(name)
+	return err == nil
+}
+
+// AsDist returns the text of a distribution. The argument is a file's name, or file(...), or what that has inside its
+// brackets.
 func AsDist(argument string) string {
-	if _, err := os.Stat(argument); err != nil && strings.HasPrefix(argument, "file(") {
+	switch name, _ := Cut(argument); {
+	case exists(argument):
+	case strings.HasPrefix(argument, "file("):
 		return argument
+	case exists(name):
+		return "file(" + argument + ")"
 	}
 	return "file(" + Quote(argument) + ")"
 }
@@ -59,17 +69,25 @@ var (
 )
 
 // Cut splits a text after the name that begins it. The name is in double quotes, or ends before a comma or a closing
-// bracket. The backslashes of a Windows path, as in "runs\new", are not escapes.
+// bracket. The backslashes of a Windows path, as in "runs\new", are not escapes. If a name can be read both ways, an
+// existing file decides.
 func Cut(text string) (name, rest string) {
-	quoted := escaped.FindString(text)
-	if name, err := strconv.Unquote(quoted); err == nil {
-		return name, text[len(quoted):]
-	}
 	if parts := strings.SplitN(text, `"`, 3); len(parts) == 3 && parts[0] == "" {
+		name, rest, ok := CutQuoted(text)
+		if ok && (exists(name) || escaped.MatchString(text) && !exists(parts[1])) {
+			return name, rest
+		}
 		return parts[1], parts[2]
 	}
 	name = bare.FindString(text)
 	return strings.TrimSpace(name), text[len(name):]
+}
+
+// CutQuoted splits a text after the Go string in double quotes that begins it, if there is one.
+func CutQuoted(text string) (value, rest string, ok bool) {
+	quoted, _ := strconv.QuotedPrefix(text)
+	value, err := strconv.Unquote(quoted)
+	return value, text[len(quoted):], err == nil && quoted[0] == '"'
 }
 
 // Replace returns a text with the name in each file(...) replaced.

@@ -3,6 +3,7 @@ package filename
 import (
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 )
@@ -76,6 +77,21 @@ func TestRecordedIn(t *testing.T) {
 	} {
 		if got := RecordedIn(strings.ReplaceAll(text, "~", home)); got != want {
 			t.Errorf("%s: got %s, want %s", text, got, want)
+		}
+	}
+}
+
+func TestAnExistingFileDecidesHowANameIsRead(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows allows neither tabs nor backslashes in a name")
+	}
+	t.Chdir(t.TempDir())
+	for text, name := range map[string]string{`"a\tb"`: "a\tb", `"runs\x64"`: `runs\x64`, "p.csv,pause_ms": "p.csv"} {
+		if err := os.WriteFile(name, nil, 0o666); err != nil {
+			t.Fatal(err)
+		}
+		if got, _ := Cut(text); got != name || AsDist(text) != "file("+text+")" {
+			t.Errorf("%s: got the name %q and %s", text, got, AsDist(text))
 		}
 	}
 }

@@ -46,3 +46,13 @@ func RecordedIn(text string, others ...string) string {
 		return call
 	})
 }
+
+// RecordedEverywhere applies [Recorded] to each of some absolute paths, wherever a text has it.
+func RecordedEverywhere(text string, paths ...string) string {
+	for _, path := range paths {
+		if filepath.IsAbs(path) {
+			text = strings.ReplaceAll(text, path, Recorded(path, paths...))
+		}
+	}
+	return RecordedIn(text)
+}
