@@ -16,6 +16,7 @@ func TestNoResultNamesTheAuthorsFolder(t *testing.T) {
 	home, results := t.TempDir(), t.TempDir() // both are named after this test
 	t.Chdir(home)
 	WriteFile(t, "p.csv", "# recorded: 600s\npause_ms\n4000\n9000\n")
+	WriteFile(t, "doubtful.csv", "# recorded: 600s\npause_ms,other_ms\n4000,99000\n9000,1\n")
 	MustRun(t, "lanes", "--seed", "7", "--pauses", filepath.Join(home, "p.csv"), "-o", "run.log")
 	MustRun(t, "run", "checkout", "-o", "checkout.log")
 	const some = "svg tex md csv"
@@ -28,6 +29,9 @@ func TestNoResultNamesTheAuthorsFolder(t *testing.T) {
 		{"costs locks --algorithms plain -n 2,3 --runs 2 --set pause=file(~/p.csv)", some},
 		{"run locks/plain --set pause=file(~/p.csv)", some},
 		{"advise --pauses ~/p.csv", some + " html"},
+		{"advise --pauses ~/doubtful.csv", some + " html"},
+		{"compare --trials 5 --pauses ~/doubtful.csv", some},
+		{"advise --preset shedlock --section file(~/p.csv)", "tex md csv"},
 		{"audit ~/run.log", "svg tex md html"},
 		{"causality ~/checkout.log", some},
 	} {

@@ -176,7 +176,7 @@ func (q Question) estimate(samples int) (*Advice, error) {
 		a.Proposed, a.proposed = proposed.Lease, proposed
 		a.add(a.Proposed, a.asItIs(proposed, "proposed, "+Seconds(proposed.Lasts)))
 	}
-	a.Remarks = slices.Concat(repeatedPauses, repeatedOutages, a.remarks())
+	a.Remarks = a.withoutFolders(slices.Concat(repeatedPauses, repeatedOutages, a.remarks()))
 	return a, nil
 }
 

@@ -12,9 +12,10 @@ import (
 	"fence/internal/textutil"
 )
 
-// Answer says in a paragraph each whether the lease holds, what loses it, and what was not considered.
+// Answer says in a paragraph each whether the lease holds, what loses it, and what was not considered. The
+// Doubts follow the first paragraph, with absolute paths shortened.
 func (a *Advice) Answer() []string {
-	all := slices.Concat([]string{a.verdict()}, a.Doubts, a.summaries())
+	all := a.withoutFolders(slices.Concat([]string{a.verdict()}, a.Doubts, a.summaries()))
 	if now := a.Options[0]; now.StepDowns.Estimate > 0 {
 		all = append(all, aboutStepDowns(now))
 	}

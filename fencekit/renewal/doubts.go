@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/recordings"
 	"fence/internal/display"
+	"fence/internal/input/filename"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -76,5 +77,20 @@ func (a *Advice) allDoubts() []string {
 	if a.outages.doubt != "" && a.Lease.Retry > 0 {
 		all = append(all, "Doubt: "+display.Line(a.outages.doubt)+".")
 	}
-	return all
+	return a.withoutFolders(all)
+}
+
+// withoutFolders shortens the paths of the recordings in texts that may be saved with a figure or a table.
+func (a *Advice) withoutFolders(texts []string) (shortened []string) {
+	var paths []string
+	for _, r := range slices.Concat(a.pauses.records, a.outages.records) {
+		paths = append(paths, r.Name)
+	}
+	for _, r := range a.Lease.Work.Recordings() {
+		paths = append(paths, r.Name)
+	}
+	for _, text := range texts {
+		shortened = append(shortened, filename.RecordedEverywhere(text, paths...))
+	}
+	return shortened
 }

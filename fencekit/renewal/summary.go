@@ -69,7 +69,9 @@ func (t *trial) deciding(c *cause) (n int) {
 }
 
 // Summary says what the recordings are and what they can show. It begins with the Doubts.
-func (a *Advice) Summary() string { return strings.Join(slices.Concat(a.Doubts, a.summaries()), " ") }
+func (a *Advice) Summary() string {
+	return strings.Join(a.withoutFolders(slices.Concat(a.Doubts, a.summaries())), " ")
+}
 
 // summaries has a paragraph for each cause that was looked at.
 func (a *Advice) summaries() (all []string) {
