@@ -168,6 +168,7 @@ func unknownFlag(cmd *cobra.Command, err error) error {
 var guessedFlags = [][2]string{
 	{"output", "out save export plot chart graph figure"},
 	{"preset", "system for backend service platform type"},
+	{"lease", "ttl timeout"},
 	{"trials", "n iterations samples count repeat"},
 	{"clients", "nodes processes"},
 	{"n", "nodes servers"},
@@ -185,6 +186,9 @@ func WithExample(cmd *cobra.Command, err error) error {
 	if examples == nil {
 		return err
 	}
-	i := slices.IndexFunc(examples, func(line string) bool { return !strings.HasPrefix(line, cmd.CommandPath()+" -") })
+	i := slices.IndexFunc(examples, func(line string) bool {
+		rest, ok := strings.CutPrefix(line, cmd.CommandPath()+" ")
+		return ok && !strings.HasPrefix(rest, "-")
+	})
 	return fmt.Errorf("%w\nfor example: %s", err, examples[max(i, 0)])
 }

@@ -3,7 +3,6 @@ package leasecmd_test
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -91,11 +90,9 @@ func TestAReportOnAnotherLease(t *testing.T) {
 	if got := marginsInMarkdown(table); got != shownFor1s || strings.Contains(table, "not below the lease") {
 		t.Errorf("want only the margins %s, got\n%s", shownFor1s, table)
 	}
-	stored := strings.Fields(marginsInCSV(t, ReadFile(t, "out/margin.csv")))
-	for margin := range strings.FieldsSeq(storedFor1s + " " + shownFor1s) {
-		if !slices.Contains(stored, margin) {
-			t.Errorf("the data have the margins %s, want %s among them", stored, margin)
-		}
+	const both = "0 83.3 100 167 200 250 300 333 400 500 600 667 700 750 800 833 1000 1500 2000 2250 2500"
+	if got := marginsInCSV(t, ReadFile(t, "out/margin.csv")); got != both {
+		t.Errorf("the data have the margins %s, want %s", got, both)
 	}
 	if grid := ReadFile(t, "out/lease-margin.md"); !strings.Contains(grid, "667") || strings.Contains(grid, "1,750") {
 		t.Errorf("want only scaled leases and margins, got\n%s", grid)

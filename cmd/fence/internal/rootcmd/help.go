@@ -48,6 +48,10 @@ func helpArguments(a *cli.App) ([]string, helpScreen) {
 func setHelp(a *cli.App, root *cobra.Command, screen helpScreen) {
 	plain := root.HelpFunc()
 	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
+		if words := cmd.Flags().Args(); cmd == root && len(words) > 0 {
+			cmd.PrintErrln("fence:", unknownCommand(root, words))
+			return
+		}
 		if cmd != root && (cmd.GroupID == "" && cmd.Parent() == root || cmd.Parent().Name() == "completion") {
 			plain(cmd, args) // cobra's own commands
 			return
