@@ -93,12 +93,16 @@ func TestStackedCurvesShareAxisAndLegend(t *testing.T) {
 	mustFail(t, err, "figure (b)", "scale")
 }
 
-// The same names in other colours are another legend.
+// The same names in other colours are another legend, but in another order they are not.
 func TestLegendsThatDifferAreNotShared(t *testing.T) {
 	reversed := frame.Must(leases().Sort(frame.Desc("lease_ms")))
-	chart := byLease(plots.Finish{})
-	if n := timesWritten(t, frame.Must(plots.Panels(2, frame.Must(chart.Figure(leases())), frame.Must(chart.Figure(reversed)))), "lease 3 s"); n != 2 {
-		t.Errorf("the name stands %d times, want once for each", n)
+	chart, red := byLease(plots.Finish{}), byLease(plots.Finish{})
+	red.Styles = &plots.Styles{Values: []plots.ValueStyle{{Column: "lease", Value: "3s", Color: "red"}}}
+	for want, other := range map[int]plots.Curves{1: chart, 2: red} {
+		both := frame.Must(plots.Panels(2, frame.Must(chart.Figure(leases())), frame.Must(other.Figure(reversed))))
+		if n := timesWritten(t, both, "lease 3 s"); n != want {
+			t.Errorf("the name appears %d times, want %d", n, want)
+		}
 	}
 }
 

@@ -103,6 +103,8 @@ func savedProse(t *testing.T, name, form string) string {
 	text := ReadFile(t, name)
 	if form == "tex" {
 		text = latexComment.ReplaceAllString(text, "")
+	} else if cli.IsPicture(form) {
+		text, _, _ = strings.Cut(text, `\caption{`) // the same caption again, for LaTeX
 	}
 	text = html.UnescapeString(htmlImage.ReplaceAllString(text, ""))
 	return strings.ToLower(Unwrapped(strings.NewReplacer(`\`, "", "~", " ").Replace(text)))

@@ -15,7 +15,6 @@ import (
 	"fence/internal/evidence"
 	"fence/internal/experiment/captions"
 	"fence/internal/experiment/papertable"
-	"fence/internal/experiment/provenance"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/experiment/sweepspec"
 	"fence/internal/input/duration"
@@ -32,7 +31,7 @@ import (
 //
 //	t.Parameters().Where("parameter", "lease", "clients").Save("parameters.tex")
 func (t Table) Parameters() Table {
-	t.f = provenance.Rows(t.f)
+	t = t.withoutFolders()
 	sweeps := t.origins()
 	parts := sliceutil.Map(sweeps, t.rowsOf)
 	if len(sweeps) == 1 && t.look.Across != "" {

@@ -14,6 +14,7 @@ import (
 	"fence/internal/display"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/experiment/sweepspec"
+	"fence/internal/input/filename"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -129,7 +130,7 @@ func (t Table) sliderColumn(name string) sliderColumn {
 // nameOf returns what the slider calls one of its values.
 func (s sliderColumn) nameOf(value string) string {
 	key := rowinfo.ValueKeys(frame.Strings(s.name, []string{value}))[0]
-	return cmp.Or(display.WithoutMarkup(s.names[key]), value)
+	return cmp.Or(display.WithoutMarkup(s.names[key]), filename.RecordedIn(value, s.values...))
 }
 
 func (s sliderColumn) label() string { return sweepspec.Bare(s.name) }

@@ -33,7 +33,7 @@ import (
 // end in a unit, which it then gets. Only a column takes these:
 //
 //	order     the values that come first in legends, bars, facets and tables, as in order=5s,3s
-//	decimals  0 to 9, in tables; limits are rounded outwards, and no value is rounded to 0 or gains a nine
+//	decimals  0 to 9, in tables; limits are rounded outwards, no value becomes 0, and 99.96 does not become 100
 //	bold      min or max: the best cell of a table, and the cells whose intervals overlap its interval;
 //	          after [Table.Across], the best of each column
 //

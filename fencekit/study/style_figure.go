@@ -12,6 +12,7 @@ import (
 	"fence/internal/experiment/captions"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/experiment/sweepspec"
+	"fence/internal/input/filename"
 	"fence/plots"
 )
 
@@ -241,7 +242,7 @@ func listSeries(parts []*part) (list []plots.ValueStyle) {
 				list = append(list, plots.ValueStyle{Column: v.Column, Value: v.Value})
 				firstNames = append(firstNames, v.Name)
 			} else if firstNames[i] != v.Name {
-				list[i].Name = firstNames[i]
+				list[i].Name = filename.RecordedIn(firstNames[i], firstNames...)
 			}
 		}
 	}

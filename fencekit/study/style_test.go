@@ -2,8 +2,11 @@ package study
 
 import (
 	"bytes"
+	"compress/gzip"
+	"encoding/base64"
 	"fmt"
 	"image/png"
+	"io"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -270,6 +273,8 @@ func TestAColumnHasEvenDigits(t *testing.T) {
 	wantAll(t, "similar values", readText(t, head+"b,38.0061,38.0021,38.0101\n").String(), "50.812 [", "38.006 [")
 	wantAll(t, "distant values", readText(t, head+"b,0.0061,0.0021,0.0101\n").String(), "50.8 [", "0.0061 [")
 	rounded := readText(t, head+"b,0.0046,0.0021,0.0101\nc,99.96,99.94,99.98\n").Style("y", "decimals=0")
+	nines := readText(t, head+"b,0.92,0.86,0.98\n").Style("y", "decimals=1")
+	wantAll(t, "one decimal", nines.String(), "0.9 [0.8, 1.0]")
 	wantAll(t, "no decimals", rounded.String(), "51 [50, 52]", "0.005 [0.002, 0.011]", "99.96 [99.94, 99.98]")
 }
 
@@ -364,4 +369,21 @@ func TestLooksFollowValuesInCombinations(t *testing.T) {
 	bars := leaseCurves(t, nil, 0, 3, 2).Where("x", 1).Style("lease=3s", "color=black").Bars("lease", "y")
 	wantAll(t, "the bars", string(nb.Must(bars.Bytes("svg"))), "fill:#333333")
 	refuses(t, "3s and 5s", func() { plot(leaseCurves(t, nil, 1, 2, 3)).Names("5=long", "3=short").Figure() })
+}
+
+func TestAFileKeepsItsStyleAndLosesItsFolder(t *testing.T) {
+	folder := t.TempDir()
+	a, b := "file("+filepath.Join(folder, "a.csv")+")", "file("+filepath.Join(folder, "b.csv")+")"
+	table := wordCurves(t, a+",1", b+",1").Style("a="+b, "name=ours", "color=red")
+	if _, legend := linesIn(table.Plot("x", "y").Names(a + "=theirs")); legend[0].name != "theirs" ||
+		legend[1].name != "ours" || legend[1].color != "#D62728" {
+		t.Errorf("got the legend %v", legend)
+	}
+	_, packed, _ := strings.Cut(string(nb.Must(table.Plot("x", "y").Slider("a").Bytes("html"))), `data-swap-states="`)
+	packed, _, _ = strings.Cut(packed, `"`)
+	states := nb.Must(gzip.NewReader(base64.NewDecoder(base64.StdEncoding, strings.NewReader(packed))))
+	for _, text := range []string{table.String(), string(nb.Must(io.ReadAll(states)))} {
+		wantAll(t, "the output", text, "ours", "file(a.csv)")
+		wantNone(t, "the output", text, t.Name())
+	}
 }

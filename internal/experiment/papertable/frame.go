@@ -109,7 +109,7 @@ func (b *builder) addCandidates(t *Table, found frame.Column) {
 	if !slices.ContainsFunc(sliceutil.UpTo(low.Len()), differs) {
 		return
 	}
-	label, meaning := rowinfo.Readable(found), "may be enough"
+	label, meaning := b.label(found), "may be enough"
 	isOptimum := evidence.OfKind(found.Notes(0), evidence.Optimum) != nil
 	if isOptimum {
 		meaning = "not ruled out"

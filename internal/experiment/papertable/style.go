@@ -36,13 +36,14 @@ func (s Style) rename(c frame.Column, cells []string) (all bool) {
 	return all
 }
 
-// neededDecimals returns the chosen decimals, or more if x would become 0 or gain a nine.
+// neededDecimals returns the chosen decimals, or more if x would become 0, or if it may be an availability that would
+// gain a nine.
 func neededDecimals(x float64, decimals int) int {
-	if x != 0 && math.Round(x*math.Pow10(decimals)) == 0 {
+	switch {
+	case x != 0 && math.Round(x*math.Pow10(decimals)) == 0:
 		return -exponent(x)
-	}
-	if nines := rowinfo.NinesDigits(x); nines > 0 {
-		return max(decimals, nines-1-exponent(x))
+	case 99.9 < x && x < 100 || 0.999 < x && x < 1:
+		return max(decimals, rowinfo.NinesDigits(x)-1-exponent(x))
 	}
 	return decimals
 }
