@@ -22,7 +22,7 @@ func (q inquiry) advise() {
 	case q.Cause == Outlasted && q.a.lapse == 0:
 		q.adviseOnSection()
 	case q.preset == "" && q.program().Secondary:
-	case q.Cause == Silent:
+	case q.Cause == Silent, q.Cause == Unreachable && q.failedTooLate():
 		q.adviseOnFault("pause")
 	case q.Cause == SlowDisk:
 		q.adviseOnFault("outage")
@@ -76,11 +76,15 @@ func (q inquiry) adviseOnFault(fault string) {
 // recording, so if the log does not show both ends of the fault, the length is a starting point for their estimate.
 func (q inquiry) faultToAsk(fault string) (length time.Duration, intro string) {
 	switch {
-	case q.fault == 0 && q.Cause == Unreachable && q.deadline > 0 && q.a.Ending == Lost: // it tried for that long
+	case q.fault == 0 && q.Cause == Unreachable && !q.failedTooLate() && q.deadline > 0 && q.a.Ending == Lost:
+		// It tried for that long.
 		return roundUp(q.deadline), "The outage lasted at least " + spoken(q.deadline) + ". Try your estimate"
 	case q.fault == 0:
-		lease := cmp.Or(q.lease, presetLease(q.preset).Lasts)
-		return roundUp(lease), "The " + fault + "'s length is unknown. Try your estimate"
+		length = cmp.Or(q.lease, presetLease(q.preset).Lasts)
+		if q.wasOvertaken() { // the lease ran out before the overlap began
+			length += max(0, q.a.lostAt()-q.At)
+		}
+		return roundUp(length), "The " + fault + "'s length is unknown. Try your estimate"
 	case !q.Proven:
 		fault = "suspected " + fault
 	}

@@ -24,7 +24,7 @@ func TestTheAdviseCommandHasADuration(t *testing.T) {
 		"a late timeout": {dated(connected, unheard(50001)), "", 0, 0, "zookeeper --lease 30s --pauses 51s"},
 		"a part of a pause": {dated(connected, "10:29:59,990"+slept(19000, 3000), suspended), "", 0, 0,
 			"zookeeper --lease 30s --pauses 30s"},
-		"only an overlap": {frozen, rival, 0, 0, "kubernetes --pauses 15s"},
+		"only an overlap": {frozen, rival, 0, 0, "kubernetes --pauses 33s"},
 		"an outage":       {demoted + logOf("44.5"+bPromotes), "", 0, 0, "patroni --outages 45s"},
 		"no end":          {demoted, "", 0, 0, "patroni --outages 10s"},
 		"a late return":   {demoted + logOf("900"+bPromotes), "", 0, 0, "patroni --outages 10s"},

@@ -9,8 +9,39 @@ import (
 	"fence/internal/display"
 )
 
-// errorPhrases mark a line as an error. A phrase below seven bytes would slow the search of large files.
+// errorPhrases select the lines in the middle of a large file that may be errors. The levels of klog and JSON are
+// missing, since a phrase below seven bytes would slow the search.
 var errorPhrases = []string{" error ", " error:", "error: ", "[error]", "=error ", "exception"}
+
+// isErrorLevel has the levels of loggers.
+var isErrorLevel = map[string]bool{"trace": false, "debug": false, "info": false, "notice": false, "warn": false,
+	"warning": false, "error": true, "severe": true, "critical": true, "fatal": true, "panic": true}
+
+// findError reports whether a line has the level of an error, or has no level and names an exception. Start is a
+// position in its message.
+func findError(raw string, text *plainText) (start int, ok bool) {
+	if klogProcess(raw) != "" {
+		return strings.Index(text.text, "] ") + len("] "), raw[0] == 'E' || raw[0] == 'F'
+	}
+	for _, key := range []string{"level=", "levelname=", "severity="} {
+		if i := text.index(key); i >= 0 {
+			level, _, _ := strings.Cut(text.lower[i+len(key):], " ")
+			if isError, isLevel := isErrorLevel[level]; isLevel {
+				return 0, isError
+			}
+		}
+	}
+	const longestHeader = 100
+	for word := range strings.SplitSeq(text.text[:min(len(text.text), longestHeader)], " ") {
+		level := strings.ToLower(strings.Trim(word, "[]:"))
+		// Capitals, punctuation or a tab set a level apart from prose.
+		if isError, isLevel := isErrorLevel[level]; isLevel && (word != level || strings.Contains(raw, word+"\t")) {
+			return start, isError
+		}
+		start += len(word) + 1
+	}
+	return 0, strings.Contains(raw, "Exception") || strings.Contains(raw, "Error: ")
+}
 
 // An errorFinder finds the errors of one source that are next to a loss and have no role. It keeps one on each side,
 // since a file may have its newest line first.
@@ -30,14 +61,17 @@ func (f *errorFinder) take(raw string, text *plainText, e entry, r role) (x exhi
 		f.last, f.followsLoss = exhibit{}, true
 		return x, x.writer != nil
 	}
-	i := slices.IndexFunc(errorPhrases, func(phrase string) bool { return text.index(phrase) >= 0 })
 	isStackFrame := strings.HasPrefix(raw, "  ") || strings.HasPrefix(raw, "\t")
-	if r != "" || i < 0 || isStackFrame {
+	if r != "" || isStackFrame {
+		return x, false
+	}
+	start, isError := findError(raw, text)
+	if !isError {
 		return x, false
 	}
 	quote := strings.Clone(display.Cut(text.text, 4*longestQuote))
 	x = exhibit{writer: e.writer, number: e.number, inner: f.inner, outer: f.outer, nearRole: true,
-		sign: sign{kind: errorSign, text: quote, start: min(text.index(errorPhrases[i])+1, len(quote))}}
+		sign: sign{kind: errorSign, text: quote, start: min(start, len(quote))}}
 	if f.followsLoss {
 		f.followsLoss = false
 		return x, true

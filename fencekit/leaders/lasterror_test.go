@@ -42,6 +42,43 @@ func TestAnUnexplainedLossQuotesTheLastError(t *testing.T) {
 	}
 }
 
+func TestTheLevelDecidesWhatIsAnError(t *testing.T) {
+	for line, want := range map[string]bool{
+		"E0309 10:06:29.000000 1 a.go:1] x509: certificate has expired":           true,
+		"I0309 10:06:29.000000 1 a.go:1] finished with no error at all":           false,
+		`{"level":"error","ts":"2026-03-09T10:06:29Z","msg":"token expired"}`:     true,
+		`{"level":"info","ts":"2026-03-09T10:06:29Z","msg":"ERROR count is low"}`: false,
+		"2026-03-09T10:06:29Z\terror\ttoken expired":                              true,
+		"2026-03-09T10:06:29Z INFO last error: none":                              false,
+		"2026-03-09T10:06:29Z no error at all":                                    false,
+	} {
+		log := "I0309 10:00:00.000000" + acquires + line + "\nI0309 10:06:30.001000" + loses
+		if s := (files{"a": log}).tell(t, leaders.Reader{}); slices.Contains(cited(s), "a.log:2") != want {
+			t.Errorf("%s: want a quote: %v, got %s", line, want, explanation(s))
+		}
+	}
+}
+
+func TestALateFailureIsCitedBesideTheSilence(t *testing.T) {
+	texts := goldenSentences(t)
+	for pause, logs := range map[string]files{
+		"25s": {"a": "I0309 10:00:00.000000" + acquires +
+			"E0309 10:06:30.000000 1 l.go:1] error retrieving resource lock n/l: dial tcp\n" +
+			"I0309 10:06:30.000000" + loses, "b": "I0309 10:06:20.000000" + acquires},
+		"10m11s": {"a": "2026-03-09 02:15:31,208 INFO: no action. I am (a), the leader with the lock\n" +
+			"2026-03-09 02:25:42,208 ERROR: Error communicating with DCS\n" +
+			"2026-03-09 02:25:42,615 INFO: Demoting self (offline)\n",
+			"b": "2026-03-09 02:16:02,000 INFO: promoted self to leader by acquiring session lock\n"},
+	} {
+		s := logs.tell(t, leaders.Reader{})
+		texts[pause] = explanation(s)
+		if c := s.Worst(1)[0]; c.Cause != leaders.Unreachable || !slices.Contains(cited(s), "a.log:2") ||
+			!strings.HasSuffix(c.Advise, "--pauses "+pause) {
+			t.Errorf("%s: got %s with %q and %q", pause, c.Cause, cited(s), c.Advise)
+		}
+	}
+}
+
 // drawOutage returns the logs of a holder whose requests fail, and of a rival that takes over before or after that.
 func drawOutage(rng *rand.Rand) (logs files, r leaders.Reader) {
 	fails := 21 + rng.IntN(90)
@@ -76,9 +113,7 @@ func checkMoreLogs(t *testing.T, logs files, r leaders.Reader) (n int) {
 	for host, text := range logs {
 		alone := files{host: text}.tell(t, r)
 		for _, before := range alone.Changes {
-			// Patroni names an outage as its reason even where the times do not prove it.
-			isNamed := before.Cause == leaders.Unreachable && strings.Contains(text, "communicating with DCS")
-			if !before.Proven && !isNamed {
+			if !before.Proven && before.Cause != leaders.Unreachable {
 				continue
 			}
 			for _, after := range all.Changes {
