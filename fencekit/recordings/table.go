@@ -62,8 +62,8 @@ func (r *reading) readTable(from io.Reader, recorded time.Duration) error {
 	return nil
 }
 
-// logLine matches a text whose first line has a time of day and then a phrase, which no header of a table has.
-var logLine = lazyregexp.New(`^[^#{\n]*\d:\d\d:\d\d.*\pL \pL+ \pL`)
+// logLine matches a text whose first line has a time of day and then a phrase, with no end of a cell between them.
+var logLine = lazyregexp.New(`^[^#{\n]*\d:\d\d:\d\d(,\d{3})?[^,;\t\n]*\pL \pL+ \pL`)
 
 // unknownLog returns the error for a log in no known format. Its example is the longest duration in a line about stops.
 func (r *reading) unknownLog(head string) error {
