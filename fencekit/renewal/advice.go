@@ -184,6 +184,7 @@ func (q Question) estimate(samples int) (*Advice, error) {
 func (a *Advice) addRisks(harm func(modelled, variant *Lease) string) {
 	a.assessmentMark = lockspec.NewMark(a.assess(harm))
 	lockspec.Of(a).Omitted, lockspec.Of(a).Promises = a.notConsidered(), a.given.Promises()
+	lockspec.Of(a).MissesDeadline = a.Lease.missesDeadline(a.Longest)
 	a.Warnings = warningsOf(lockspec.Of(a).Stated)
 }
 

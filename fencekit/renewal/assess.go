@@ -49,6 +49,9 @@ func (c concern) assess(rows []candidate, advised int) *lockspec.Assessment {
 			rows, advised = append(rows, c.candidate("a lease of "+Seconds(worst.fix.Lasts), worst.fix)), shown
 		}
 	}
+	if p := rows[advised]; p.isProposal && p.lease.canPaste() {
+		a.ApplyWith = p.lease.behavior().ApplyWith
+	}
 	a.Rows = make([]lockspec.Risks, shown)
 	var seen []risk // in the order of a.Stated
 	// The advised row goes first, so a risk that several rows share has the remedy for that one.
@@ -75,6 +78,9 @@ func (r risk) isLike(other risk) bool {
 
 // state words a risk of the row with index own for all the rows that share it.
 func (r risk) state(rows []candidate, own, advised int) lockspec.Risk {
+	if p := rows[advised]; p.isProposal && r.fix != nil && (r.Severity == lockspec.Unsafe || r.claim == "") {
+		r.Proposed = slices.Equal(r.fix.Settings(), p.lease.Settings())
+	}
 	if r.claim == "" {
 		return r.Risk
 	}

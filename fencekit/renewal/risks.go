@@ -82,7 +82,7 @@ func (l *Lease) risks(c concern) []risk {
 		if limit.otherwise > 0 && c.outlasts(g.scaled(limit.otherwise)) && !c.outlasts(&g) {
 			r.Severity, r.Mark = lockspec.MayOverlap, "server limit"
 		}
-		all = slices.Insert(all, 0, risk{Risk: r}) // it decides whether the lease survives
+		all = slices.Insert(all, 0, risk{Risk: r, fix: limit.fix}) // it decides whether the lease survives
 	}
 	if g.lacksJob() {
 		add("example-job", lockspec.MayLose, "The figures leave out the length of the "+g.jobName()+".", giveJob)
@@ -124,8 +124,8 @@ func (l *Lease) cutOffRisks(g *Lease) []risk {
 	case job < g.valid():
 		r.Risk = lockspec.Risk{Name: "kept-lock", Severity: lockspec.MayOverlap, Mark: "kept lock",
 			Text: "If the holder keeps the lock between jobs, " + twoLeaders + ".", Remedy: "Release it after each job."}
-	case job <= longest:
-		r.Text = "If the holder is cut off during a job that outlasts the lease, " + twoLeaders + "."
+	case job <= longest, g.Section > 0 && !g.Served:
+		r.Text = "If the holder is cut off, a job that outlasts the lease allows two leaders."
 		r.Remedy = fenceOrLimit("lease", job)
 	}
 	return []risk{r}

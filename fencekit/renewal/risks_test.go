@@ -69,6 +69,7 @@ func TestRisksOfOneFault(t *testing.T) {
 		// ZooKeeper cuts the ttl to 40 s, and the pause can begin 10 s after a renewal.
 		{"patroni", timed(100, 10, 10), Fault{Pause: 45 * second}, false, []string{onZooKeeper, onZooKeeper}},
 		{"patroni", timed(100, 10, 10), Fault{Pause: 29 * second}, false, []string{"", onZooKeeper}},
+		{"patroni", timed(100, 10, 10), Fault{Pause: 30 * second}, false, []string{onZooKeeper, onZooKeeper}},
 	} {
 		l := preset(t, c.system)
 		c.change(&l)

@@ -105,7 +105,10 @@ func (s *Survival) circumstances() string {
 // introduction returns the sentence above the proposed settings.
 func (s *Survival) introduction() string {
 	switch isUnsafe := lockspec.Of(s).Headline != ""; {
-	case s.Lease.reserve() > 0 && (s.isJobOnly() || s.repeatsJob() && s.fault.Pause == 0):
+	case s.repeatsJob():
+		return "With any lease, " + s.phrase(Fault{Outage: s.fault.Outage}) + " can make a job run twice. " +
+			"These settings cover " + s.phrase(Fault{Pause: s.fault.Pause}) + ":"
+	case s.Lease.reserve() > 0 && s.isJobOnly():
 		return "These settings allow twice that time:"
 	case s.Lease.reserve() > 0:
 		return "These settings allow twice that time, and survive " + s.phrase(s.fault) + ":"

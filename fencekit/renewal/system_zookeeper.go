@@ -90,6 +90,8 @@ func sessionLimit(l *Lease) outsideLimit {
 		limit.text += " Curator before apache/curator#1249 (2025) overflows an int, and ends this session after " +
 			Seconds(max(0, overflowed)) + " without a connection."
 		limit.remedy += " Upgrade Curator, or stay below 5.9 h."
+	} else if l.canPaste() {
+		limit.fix = l
 	}
 	return limit
 }

@@ -67,6 +67,7 @@ type outsideLimit struct {
 	text      string // sentences on what happens otherwise
 	remedy    string
 	otherwise time.Duration // how long the lease then lasts; 0 if it does not work
+	fix       *Lease        // whose Settings contain the whole remedy, or nil
 }
 
 // tips returns sentences on other clients and on mistakes in their use, or "".

@@ -35,6 +35,8 @@ type Risk struct {
 	Remedy   string // a sentence, or ""
 	Detail   string // sentences that only the full forms show
 	Requires string // a clause that must hold for the lease to survive the fault, or ""
+
+	Proposed bool // the proposed settings already contain the remedy
 }
 
 // String returns the risk and its remedy.
@@ -90,7 +92,10 @@ type Assessment struct {
 
 	Promises [][]string // what the current settings promise, as rows of a table
 
-	Corrected bool // the system does not use the current settings as they are
+	ApplyWith string // [Behavior.ApplyWith], if there is a proposal to paste
+
+	MissesDeadline bool // a recorded pause loses the current lease if it begins during a renewal request
+	Corrected      bool // the system does not use the current settings as they are
 }
 
 // Add gives more risks to every row.

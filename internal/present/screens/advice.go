@@ -30,14 +30,17 @@ func Advice(a *renewal.Advice, command string) *document.Brief {
 	}
 	proposal, _ := a.Proposal()
 	repeatsDetail := a.Proposed != nil && a.Options[0].Lost.Estimate == 0 // both say what the recording can show
-	if len(doubts) == 0 && (b.Detail == "" || repeatsDetail) {
+	if len(doubts) == 0 && repeatsDetail {
+		b.Detail, proposal = proposal+uncountedPauses(a), ""
+	} else if len(doubts) == 0 && b.Detail == "" {
 		b.Detail, proposal = proposal, ""
 	}
 	stated := lockspec.Of(a).Stated
 	listed := sliceutil.Map(mainOptions(a), func(o renewal.Option) lockspec.Risks { return risksOf(a, o) })
 	unlisted := without(slices.Concat(lockspec.Of(a).Rows...), slices.Concat(listed...))
 	risks, more := briefRisks(stated, unlisted, "details", "the faults that were not counted")
-	opening := slices.Concat(document.Prose(doubts), document.Sentences(proposal), settingLines(a.Proposed), risks)
+	opening := slices.Concat(document.Prose(doubts), document.Sentences(proposal),
+		settingLines(a.Proposed, lockspec.Of(a)), risks)
 	remarks := sliceutil.Map(a.Remarks, func(r string) document.Line { return document.Doubt("Note:", r+".") })
 	b.Body, b.More = []document.Block{opening, optionListing(a), append(adviceGlossary(a), remarks...)}, more
 	if !b.FitsRequired() && len(remarks) > 0 {

@@ -22,9 +22,7 @@ func AdviceAnswer(a *renewal.Advice) (answer, doubt string) {
 		if suspensions := a.Options[0].StepDowns.Estimate; suspensions > 0 {
 			doubt = "The holder is suspended about " + ratetext.Often(suspensions) + ", and then goes on. " + doubt
 		}
-		if a.Lease.Deadline > 0 && a.Longest >= a.Lease.Deadline {
-			doubt += " Pauses during a renewal request can lose it, and are not counted."
-		}
+		doubt += uncountedPauses(a)
 	}
 	if unsafe := lockspec.Of(a).Headline; unsafe != "" {
 		return unsafe, strings.TrimSpace(answer + " " + doubt)
@@ -34,6 +32,14 @@ func AdviceAnswer(a *renewal.Advice) (answer, doubt string) {
 
 func behaviorOf(l *renewal.Lease) *lockspec.Behavior {
 	return cmp.Or(lockspec.Of(l), new(lockspec.Behavior)).With(l.ClientOption)
+}
+
+// uncountedPauses returns a blank and a sentence that qualifies an answer without losses, or "".
+func uncountedPauses(a *renewal.Advice) string {
+	if !lockspec.Of(a).MissesDeadline {
+		return ""
+	}
+	return " Pauses during a renewal request can lose the lease, and are not counted."
 }
 
 // lossAnswer says how often a lease is lost.
@@ -106,7 +112,10 @@ func noLossAnswer(a *renewal.Advice) (answer, doubt string) {
 	case !hasPauses:
 		what = "no recorded outage"
 	}
-	answer = headline(a, what+" is long enough to lose "+lease, what+" loses "+lease)
+	if lockspec.Of(a).MissesDeadline {
+		what += " between renewals"
+	}
+	answer = headline(a, what+" is long enough to lose "+lease, what+" loses "+lease, what+" loses "+shortLease)
 	if a.Outages != nil && a.Lease.Retry > 0 && cmp.Or(a.OutageKind, "hold") == "hold" { // the other kind may lose it
 		answer = headline(a, what+" loses "+lease+", if requests wait", what+" loses "+shortLease+", if requests wait")
 	}

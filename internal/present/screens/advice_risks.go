@@ -52,7 +52,24 @@ func briefRisks(stated, unlisted lockspec.Risks, more ...string) (document.Prose
 		more = slices.Insert(more, 0, frame.Counted(hidden, "more risk"))
 	}
 	warning := func(text string) document.Line { return document.Doubt("Warning:", text) }
-	return sliceutil.Map(risks[:shown].Sentences(), warning), "--all adds " + textutil.Join(more, "and") + "."
+	return sliceutil.Map(byRemedy(risks[:shown]), warning), "--all adds " + textutil.Join(more, "and") + "."
+}
+
+// byRemedy returns a text for the risks of each remedy. It omits a remedy that the screen shows as settings.
+func byRemedy(risks lockspec.Risks) []string {
+	var joined lockspec.Risks
+	for _, r := range risks {
+		if r.Proposed {
+			r.Remedy = ""
+		}
+		i := slices.IndexFunc(joined, func(other lockspec.Risk) bool { return other.Remedy == r.Remedy })
+		if i >= 0 && r.Remedy != "" {
+			joined[i].Text += " " + r.Text
+		} else {
+			joined = append(joined, r)
+		}
+	}
+	return joined.Sentences()
 }
 
 func without(all, some lockspec.Risks) lockspec.Risks {
@@ -60,12 +77,12 @@ func without(all, some lockspec.Risks) lockspec.Risks {
 }
 
 // settingLines returns the lines to paste, or nil without a proposal.
-func settingLines(proposed *renewal.Lease) document.Prose {
+func settingLines(proposed *renewal.Lease, a *lockspec.Assessment) document.Prose {
 	if proposed == nil {
 		return nil
 	}
 	code := sliceutil.Map(proposed.Settings(), func(line string) document.Line {
 		return document.Line{Prefix: document.Styled("  ", 0), Text: document.Styled(line, display.Bold)}
 	})
-	return slices.Concat(code, document.Sentences(behaviorOf(proposed).ApplyWith))
+	return slices.Concat(code, document.Sentences(a.ApplyWith))
 }

@@ -64,7 +64,7 @@ func Survival(s *renewal.Survival, f frame.Frame, command string) *document.Brie
 		cells := sliceutil.Map(row, func(text string) document.Cell { return document.Cell{Text: text} })
 		listing.Rows = append(listing.Rows, append(cells, marksCell(assessment.Rows[i], survivalMarksWidth)))
 	}
-	b.Body = []document.Block{settingLines(s.Proposed), risks, listing}
+	b.Body = []document.Block{settingLines(s.Proposed, assessment), risks, listing}
 	b.Scrolls = !b.FitsRequired()
 	return b
 }

@@ -259,3 +259,14 @@ func TestANotebookStatesEachRiskOnceWithItsRemedy(t *testing.T) {
 		}
 	}
 }
+
+func TestBriefAnswersStateARemedyOnce(t *testing.T) {
+	for preset, remedy := range map[string]string{
+		"redisson": "Use a fence", "zookeeper": "maxSessionTimeout", "openshift": "241",
+	} {
+		out := MustRun(t, Words("advise --pauses 70s --outages 45s --brief --preset "+preset)...)
+		if prose, _, _ := strings.Cut(out, "as it is"); strings.Count(Unwrapped(prose), remedy) != 1 {
+			t.Errorf("want %q once, got\n%s", remedy, out)
+		}
+	}
+}
