@@ -24,9 +24,10 @@ type table struct {
 	f     frame.Frame
 	errs  []error
 
-	sheet      styleSheet
-	categories []string // see Styles
-	namedAxis  string   // a numeric column that cells treats as names
+	sheet       styleSheet
+	categories  []string // see Styles
+	legendTitle string   // likewise
+	namedAxis   string   // a numeric column that cells treats as names
 }
 
 // tableOf returns a reader of a chart's frame, which must have rows.

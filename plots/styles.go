@@ -24,6 +24,8 @@ type Styles struct {
 	Values []ValueStyle
 	// Categories lists numeric columns whose groups of bars and facets are in the order of the rows, as names are.
 	Categories []string
+	// LegendTitle begins the legend. The entries of a single column then omit that column's name.
+	LegendTitle string
 
 	_ struct{}
 }
@@ -68,6 +70,7 @@ func (t *table) withStyles(s *Styles) *table {
 	if s == nil {
 		return t
 	}
+	t.legendTitle = s.LegendTitle
 	t.categories = sliceutil.Map(s.Categories, rowinfo.ColumnKey)
 	given := styleSheet(slices.Clone(s.Values))
 	for i, v := range given {

@@ -229,7 +229,9 @@ func TestFileArgumentsTakeAnyNameAndExpandPatterns(t *testing.T) {
 	}
 	MustRun(t, Words("lanes --seed 7 -o run.log")...)
 	MustRun(t, Words("explain mutex/ricart-agrawala --variant 1,2 --question -o sheets")...)
-	for pattern, named := range map[string]string{"audit *.log": "audit run.log", "explain sheets/*": "explain sheets"} {
+	for pattern, named := range map[string]string{
+		"audit *.log": "audit run.log", "explain sheets/*": "explain sheets",
+	} {
 		got, want := Fence(Words(pattern+" -f json")...), Fence(Words(named+" -f json")...)
 		if got != want || got.Out == "" {
 			t.Errorf("%s: got %v, want %v", pattern, got, want)

@@ -33,7 +33,8 @@ func TestConcatAlignsTimesInAnyUnitAndOrder(t *testing.T) {
 			got := rowinfo.Numbers(both.Select("margin_ms").column("margin_ms"))
 			checkClose(t, "margins", got, []float64{0, 1001, 0, 1001})
 			c := both.column("abort_pct")
-			if (i == 0 || j == 0) && (!both.has("margin_ms") || c.Label() != swept.Label() || c.Role() != swept.Role()) {
+			if (i == 0 || j == 0) &&
+				(!both.has("margin_ms") || c.Label() != swept.Label() || c.Role() != swept.Role()) {
 				t.Errorf("tables %d and %d lose the sweep's columns:\n%v", i, j, both)
 			}
 		}

@@ -189,9 +189,12 @@ func TestDifferencesWithoutACorrelationAllowForAny(t *testing.T) {
 		"unlocked_applied_per_million": lockSweep("lease=1s,2s versus=lease:1s lead=15s runs=12"),
 	} {
 		x, low, high := requested(table, measure)
-		checkClose(t, measure, lastOf(table, measure+"_diff"), []float64{x[1] - x[0], low[1] - high[0], high[1] - low[0]})
-		checkClose(t, measure, lastOf(table, measure+"_ratio"), []float64{x[1] / x[0], low[1] / high[0], high[1] / low[0]})
-		if got := fmt.Sprint(evidence.Caveats(table.Select(measure + "_ratio").f)); !strings.Contains(got, "correlation") {
+		checkClose(t, measure, lastOf(table, measure+"_diff"),
+			[]float64{x[1] - x[0], low[1] - high[0], high[1] - low[0]})
+		checkClose(t, measure, lastOf(table, measure+"_ratio"),
+			[]float64{x[1] / x[0], low[1] / high[0], high[1] / low[0]})
+		got := fmt.Sprint(evidence.Caveats(table.Select(measure + "_ratio").f))
+		if !strings.Contains(got, "correlation") {
 			t.Errorf("%s: the caveats are %s", measure, got)
 		}
 	}

@@ -35,7 +35,7 @@ import (
 //	order     the values that come first in legends, bars, facets and tables, as in order=5s,3s
 //	decimals  0 to 9, in tables; limits are rounded outwards, no value becomes 0, and 99.96 does not become 100
 //	bold      min or max: the best cell of a table, and the cells whose intervals overlap its interval;
-//	          after [Table.Across], the best of each column
+//	          after [Table.Across], the best of each column, or with row-min or row-max, of each row
 //
 // Once a column has an order or a styled value, all its values keep their colours after [Table.Where]. If two columns
 // distinguish curves, the first selects colour and marker, and the second the dash; see [Figure.By]. On the axes of
@@ -84,6 +84,7 @@ func (t Table) Style(what string, settings ...string) Table {
 
 // Style changes the look of the whole figure. "grey" draws it without colours, and "transparent" without a background.
 // The settings color, dash, marker and width of [Table.Style] apply to all its series, except those of overlays.
+// "legend-title=TEXT" gives the legend a title, in place of the column's name in each entry.
 func (f Figure) Style(settings ...string) Figure {
 	for _, setting := range settings {
 		var look plots.ValueStyle
@@ -92,11 +93,13 @@ func (f Figure) Style(settings ...string) Figure {
 			f.grey = true
 		case key == "transparent" && text == "":
 			f.transparent = true
+		case key == "legend-title":
+			f = f.with("Style: "+key, hasSeries, func(f *Figure) { f.legendTitle = text })
 		case setLook(&look, key, text):
 			f = f.with("Style: "+key, hasSeries, func(f *Figure) { f.ownStyles = add(f.ownStyles, look) })
 		default:
-			fail("Style: %q: must be grey, transparent, or KEY=VALUE with the key color, dash, marker or width; "+
-				"for one value or column, use the table's Style", setting)
+			fail("Style: %q: must be grey, transparent, or KEY=VALUE with the key legend-title, color, dash, marker "+
+				"or width; for one value or column, use the table's Style", setting)
 		}
 	}
 	return f
@@ -148,8 +151,8 @@ func (t Table) setColumnStyle(s *columnStyle, word, key, text string) bool {
 		fail("Style: decimals = %q: must be from 0 to 9", text)
 	case key == "decimals":
 		s.Decimals = text
-	case text != "min" && text != "max":
-		fail("Style: bold = %q: must be min or max", text)
+	case !slices.Contains([]string{"min", "max", "row-min", "row-max"}, text):
+		fail("Style: bold = %q: must be min or max, or after Across row-min or row-max", text)
 	case slices.Contains(t.parameters, c.Name):
 		fail("Style: bold needs a result, but %s is a parameter", word)
 	default:

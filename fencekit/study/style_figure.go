@@ -77,7 +77,7 @@ func (f Figure) hasPositionsOnNames() bool {
 
 // chartStyles returns the styles for package plots. The look of the chart's measure is the default of all its series.
 func (f Figure) chartStyles() *plots.Styles {
-	s := &plots.Styles{Categories: f.categories}
+	s := &plots.Styles{Categories: f.categories, LegendTitle: f.legendTitle}
 	for _, v := range f.t.look.Styles.Values {
 		if v.Value == "" && v.Column == rowinfo.ColumnKey(f.measureAxis().column.Name) {
 			v.Column, v.Name = "", ""

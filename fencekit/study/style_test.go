@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"image/png"
 	"io"
+	"math"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -15,6 +16,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
@@ -231,6 +234,7 @@ func TestBoldMarksTheBestAndThoseThatOverlapIt(t *testing.T) {
 		"min":     {table, "11.0 10.0"},
 		"max":     {table.Style("y", "bold=max"), "30.0"},
 		"across":  {table.Across("n"), "11.0 20.0 10.0"},
+		"by row":  {table.Across("n").Style("y", "bold=row-max"), "20.0 12.0 30.0"},
 		"one row": {table.Where("n", 2).Across("pause"), "20.0"},
 		"hidden":  {ownTable(nil, frame.Floats("y", long)).Style("y", "bold=max"), ""},
 		"baseline": {small().Where("posture", "unprotected").Where("margin", "0s").Where("lease", "3s").
@@ -386,4 +390,15 @@ func TestAFileKeepsItsStyleAndLosesItsFolder(t *testing.T) {
 		wantAll(t, "the output", text, "ours", "file(a.csv)")
 		wantNone(t, "the output", text, t.Name())
 	}
+}
+
+func TestPanelHeightsAndLegendTitles(t *testing.T) {
+	f := leaseCurves(t, nil, 0, 2, 3).Plot("x", "y")
+	height := func(lower string) vg.Length {
+		return nb.Must(Stack(f.Size("", "2in"), f.Size("", lower)).sized()).Height
+	}
+	if got := height("2in") - height("1in"); math.Abs(float64(got-vg.Inch)) > 0.01 {
+		t.Errorf("a panel that is 1 in lower saves %v points", got)
+	}
+	checkDrawn(t, f.Style("legend-title=Length"), "Length", "3 s", "!lease")
 }

@@ -20,7 +20,7 @@ import (
 type Style struct {
 	Names    map[string]string // replace cells, by their [rowinfo.ValueKeys]
 	Decimals *int
-	Bold     string // "min", "max" or ""
+	Bold     string // "min", "max", "row-min", "row-max" or ""
 }
 
 // rename replaces the cells whose values have names. It reports whether all have.
@@ -79,17 +79,12 @@ func (e estimate) withDecimals(n notation, decimals int, plusMinus bool) string 
 
 // findBold returns the bold rows of each column, and a sentence that explains them.
 func (b *builder) findBold() (bold map[string][]bool, sentence string) {
-	groups, scope := [][]int{sliceutil.UpTo(b.f.Rows())}, ""
-	if across, ok := b.columns[b.o.Across]; ok {
-		if split := evidence.GroupRows(groups[0], across); len(split) < b.f.Rows() { // a single row is compared along
-			groups, scope = split, " in each column"
-		}
-	}
 	bold = map[string][]bool{}
 	var phrases []string
 	overlaps, isRounded := "", false
 	for _, name := range b.o.Columns {
-		goal, c := b.o.Styles[name].Bold, b.columns[name]
+		c := b.columns[name]
+		goal, byRow := strings.CutPrefix(b.o.Styles[name].Bold, "row-")
 		if goal == "" || !isNumeric(c) {
 			continue
 		}
@@ -105,10 +100,11 @@ func (b *builder) findBold() (bold map[string][]bool, sentence string) {
 			}
 		}
 		bold[name] = make([]bool, len(estimates))
+		groups, scope := b.comparedRows(byRow)
 		for _, rows := range groups {
 			markLowest(bold[name], estimates, rows)
 		}
-		phrases = append(phrases, best+" value of “"+rowinfo.LabelOf(c).Words+"”")
+		phrases = append(phrases, best+" value of “"+rowinfo.LabelOf(c).Words+"”"+scope)
 	}
 	if phrases == nil {
 		return nil, ""
@@ -116,7 +112,29 @@ func (b *builder) findBold() (bold map[string][]bool, sentence string) {
 	if isRounded {
 		overlaps += " before rounding"
 	}
-	return bold, "In bold: " + textutil.Join(phrases, "and") + scope + overlaps
+	return bold, "In bold: " + textutil.Join(phrases, "and") + overlaps
+}
+
+// comparedRows returns the groups of the frame's rows that each have a best one, and a phrase that names them.
+func (b *builder) comparedRows(byRow bool) (groups [][]int, scope string) {
+	all := sliceutil.UpTo(b.f.Rows())
+	across, ok := b.columns[b.o.Across]
+	if ok {
+		groups = evidence.GroupRows(all, across)
+	}
+	switch {
+	case !ok || len(groups) == len(all): // the cells form one column or one row
+		return [][]int{all}, ""
+	case !byRow:
+		return groups, " in each column"
+	}
+	var labels []frame.Column
+	for _, name := range b.o.Parameters {
+		if len(evidence.GroupRows(all, across, b.columns[name])) > len(groups) { // see withoutImplied
+			labels = append(labels, b.columns[name])
+		}
+	}
+	return evidence.GroupRows(all, labels...), " in each row"
 }
 
 // forComparison returns the estimates of a column. A baseline is 0, and a value without an interval is its own limits.

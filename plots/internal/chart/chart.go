@@ -36,6 +36,8 @@ type Chart struct {
 	State int
 
 	Legend LegendPlace
+	// LegendTitle is the first entry of the legend, if there is one.
+	LegendTitle string
 	// LegendBelow keeps an outside legend below the data in a wide figure too.
 	LegendBelow bool
 	// LegendAbove puts an outside legend above the data instead of below it.

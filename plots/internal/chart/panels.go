@@ -23,6 +23,8 @@ type Panels struct {
 	ShareX bool
 	// Subtitles continue the Titles in regular type. It is nil, or has an element for each title.
 	Subtitles []string
+	// Heights replaces the natural heights of the panels, where it is not 0. It may be nil.
+	Heights []vg.Length
 	// StackedHeight returns the height of a panel above a shared x axis. It may be nil.
 	StackedHeight func(p *canvas.Renderer, panel int, width vg.Length) vg.Length
 
@@ -180,6 +182,9 @@ func (g Panels) sheet(p *canvas.Renderer, width vg.Length) *sheet {
 		s.shareAxis(s.tiling.tileWidth(width))
 	}
 	s.tiling.tileHeight = func(i int, width vg.Length) vg.Length {
+		if i < len(g.Heights) && g.Heights[i] > 0 {
+			return g.Heights[i]
+		}
 		pl := s.plots[i]
 		if pl == nil {
 			return g.Bodies[i].Height(p, width)

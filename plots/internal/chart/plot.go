@@ -99,6 +99,9 @@ func (c *Chart) facetPlot(p *canvas.Renderer, width vg.Length, facet int) *Plot 
 	pl.DataName = c.DataName
 	c.Marks(pl)
 	pl.addLayers()
+	if c.LegendTitle != "" && len(pl.Legend) > 0 {
+		pl.Legend = append(Legend{{Text: c.LegendTitle, kind: remarkEntry}}, pl.Legend...)
+	}
 	if c.Colors != nil { // on top, or the cells would cover half of their width
 		pl.Add(Painter(pl.drawAxisLines))
 	}

@@ -98,6 +98,10 @@ func (s *scene) addNotes(w *Window, notes []Note) {
 			continue
 		}
 		i := s.laneOf(n.Actor)
+		if g := s.writeNear(i, n.At, (w.To-w.From)/100); g != nil {
+			s.notes = append(s.notes, note{anchor: g.anchor(""), text: n.Text, strong: n.Strong, leader: true})
+			continue
+		}
 		y := s.lanes[i].middle()
 		s.notes = append(s.notes, note{anchor: anchor{lane: i, from: at, to: at, low: y, high: y, size: dotSize},
 			text: n.Text, strong: n.Strong, dot: true, leader: true})
@@ -112,4 +116,16 @@ func (s *scene) laneOf(actor string) int {
 		}
 	}
 	return 0
+}
+
+// writeNear returns the mark that is nearest to a time in the lane of a store, or nil if none is within reach. Height
+// means a token there, so a note with a dot of its own would look like another write.
+func (s *scene) writeNear(lane int, at, reach time.Duration) (nearest *glyph) {
+	for i := range s.glyphs {
+		g := &s.glyphs[i]
+		if distance := (g.at.at - at).Abs(); g.lane == lane && s.lanes[lane].ticks != nil && distance <= reach {
+			nearest, reach = g, distance
+		}
+	}
+	return nearest
 }

@@ -17,8 +17,8 @@ import (
 
 // guesses lists the words that newcomers try, with the command for their purpose. They are hints, not aliases.
 var guesses = []struct{ words, purpose, command string }{
-	{"simulate sim simulation experiment bench benchmark test demo start quickstart try stats lease leases lock fencing",
-		"simulate leases with each protection", "compare"},
+	{"simulate sim simulation experiment bench benchmark test demo start quickstart try stats " +
+		"lease leases lock fencing", "simulate leases with each protection", "compare"},
 	{"tutorial intro learn demo start quickstart why lease leases lock fencing token fencing-token fencing-tokens " +
 		"split-brain", "see how an expired lease does damage", "explain"},
 	{"list ls show examples example scenarios algorithms protocols models families lessons learn simulate sim",
