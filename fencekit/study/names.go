@@ -135,6 +135,10 @@ func (p *part) hasValue(v plots.ValueStyle) bool {
 	return slices.Contains(keys, v.Value)
 }
 
+func drawsBoth(parts []*part, a, b plots.ValueStyle) bool {
+	return slices.ContainsFunc(parts, func(p *part) bool { return p.hasValue(a) && p.hasValue(b) })
+}
+
 // linkEqualNames returns entries that give one look to the values with the same name, unless a part draws both. Such
 // names are how an author matches a file's values with those of a sweep.
 func linkEqualNames(names []plots.ValueStyle, parts []*part) (links []plots.ValueStyle) {
@@ -147,7 +151,7 @@ func linkEqualNames(names []plots.ValueStyle, parts []*part) (links []plots.Valu
 			}
 			model := cmp.Or(first[names[i].Name], v)
 			first[names[i].Name] = model
-			if !slices.ContainsFunc(parts, func(q *part) bool { return q.hasValue(v) && q.hasValue(model) }) {
+			if !drawsBoth(parts, v, model) {
 				links = append(links, plots.ValueStyle{Column: v.Column, Value: v.Value, Key: model.Key})
 			}
 		}

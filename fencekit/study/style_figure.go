@@ -136,7 +136,7 @@ func (f Figure) sharingStyles() (Figure, error) {
 	for _, p := range parts {
 		p.groupLike(parts)
 	}
-	shared.Values = slices.Concat(shared.Values, listSeries(parts), names)
+	shared.Values = slices.Concat(shared.Values, listSeries(parts), shared.linkRelabelled(parts), names)
 	for _, p := range parts {
 		p.t.look.Styles.Values = slices.Concat(shared.Values, p.ownStyles, linkEqualNames(names, parts))
 		p.ownStyles = nil

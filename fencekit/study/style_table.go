@@ -19,8 +19,9 @@ import (
 
 // styles holds the settings of [Table.Style]. Later entries override earlier ones. The fields are exported for gob.
 type styles struct {
-	Values  []plots.ValueStyle // their columns and values are keys; see rowinfo.ValueKeys
-	Columns []columnStyle
+	Values     []plots.ValueStyle // their columns and values are keys; see rowinfo.ValueKeys
+	Columns    []columnStyle
+	Relabelled []relabelling
 }
 
 // A columnStyle holds the settings of a whole column. Those that are not set are empty.
@@ -35,6 +36,7 @@ type columnStyle struct {
 func (s *styles) merge(other styles) {
 	s.Values = appendLater(s.Values, other.Values)
 	s.Columns = appendLater(s.Columns, other.Columns)
+	s.Relabelled = appendNew(s.Relabelled, other.Relabelled)
 	values := map[string][]string{}
 	for _, v := range sliceutil.Where(s.Values, isOnlyListed) {
 		values[v.Column] = appendNew(values[v.Column], []string{v.Value})

@@ -402,3 +402,9 @@ func TestPanelHeightsAndLegendTitles(t *testing.T) {
 	}
 	checkDrawn(t, f.Style("legend-title=Length"), "Length", "3 s", "!lease")
 }
+
+func TestARelabelledValueIsTheSameInOtherPanels(t *testing.T) {
+	table := wordCurves(t, "p,1", "q,1")
+	f := Stack(table.Where("a", "q").Plot("x", "y"), table.Relabel("a", "q", "ours").Plot("x", "y"))
+	checkIdentities(t, f, 3, map[int]string{0: "p", 1: "ours"})
+}
