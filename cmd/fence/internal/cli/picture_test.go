@@ -45,7 +45,7 @@ func TestPicturesAreWritten(t *testing.T) {
 			if err := CheckPicture(format, first["x."+format]); err != nil || out != "" || len(first) != 2 {
 				t.Errorf("%s, %s: %v; on standard output %q; files %v", args, format, err, out, FileNames(t))
 			}
-			text := first["x."+format+".txt"]
+			text, _, _ := strings.Cut(first["x."+format+".txt"], "\n\\caption{")
 			if made := "Made by: fence " + args + " -o x." + format + "\n"; !strings.HasSuffix(text, "\n\n"+made) ||
 				strings.Count(text, "\n\n") < 2 || !strings.Contains(text, "fence 0.7.0") {
 				t.Errorf("%s: the text beside it: got\n%s", args, text)
