@@ -187,7 +187,7 @@ func WithExample(cmd *cobra.Command, err error) error {
 		return err
 	}
 	i := slices.IndexFunc(examples, func(line string) bool {
-		rest, ok := strings.CutPrefix(line, cmd.CommandPath()+" ")
+		_, rest, ok := strings.Cut(line, cmd.CommandPath()+" ")
 		return ok && !strings.HasPrefix(rest, "-")
 	})
 	return fmt.Errorf("%w\nfor example: %s", err, examples[max(i, 0)])
