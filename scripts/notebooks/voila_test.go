@@ -82,7 +82,9 @@ func TestBrowserVoilaWithoutWidgets(t *testing.T) {
 
 func TestBrowserVoilaFitsLongLabels(t *testing.T) {
 	t.Parallel()
-	s := newServer(t, voila, "/")
+	withoutPicture := voila
+	withoutPicture.loaded = `!!document.querySelector(".jp-Cell button")`
+	s := newServer(t, withoutPicture, "/")
 	s.put(t, "labels", `const long = "the number of processes that start an election "
 nb.Tweak(func(nb.Values) []any { return []any{"drawn"} },
 	nb.Slider(long+"1", 0, 9, 1, 0), nb.Selector(long+"2", "ricart-agrawala"), nb.CheckBox(long+"3", false))`)
