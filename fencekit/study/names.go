@@ -51,7 +51,7 @@ func resolveNames(parts []*part) (all []plots.ValueStyle, err error) {
 		for _, other := range group {
 			other.names = nil
 			for _, v := range entries { // a single series needs a legend to show its name
-				columns := other.t.columnsByKey(v.Column)
+				columns := other.t.columnsOfValue(v)
 				if other.colors == nil && other.hasValue(v) && other.t.combinations(columns...) == 1 {
 					other.by = columns
 					other.findSeries()
@@ -131,7 +131,7 @@ func (p *part) hasValue(v plots.ValueStyle) bool {
 			return sameValue(own, v)
 		})
 	}
-	_, keys := rowinfo.CombinedKeys(p.t.f, p.t.columnsByKey(v.Column)...)
+	_, keys := rowinfo.CombinedKeys(p.t.f, p.t.columnsOfValue(v)...)
 	return slices.Contains(keys, v.Value)
 }
 

@@ -137,8 +137,9 @@ func (f Figure) sharingStyles() (Figure, error) {
 		p.groupLike(parts)
 	}
 	shared.Values = slices.Concat(shared.Values, listSeries(parts), shared.linkRelabelled(parts), names)
+	links := linkEqualNames(names, parts)
 	for _, p := range parts {
-		p.t.look.Styles.Values = slices.Concat(shared.Values, p.ownStyles, linkEqualNames(names, parts))
+		p.t.look.Styles.Values = slices.Concat(shared.Values, p.ownStyles, links)
 		p.ownStyles = nil
 		*p.Figure = p.styled()
 		p.t = p.t.withNamedSelections()
@@ -169,9 +170,12 @@ func (p *part) seriesColumnsIn(t Table) []string {
 	case p.colors == nil:
 		return nil
 	case p.dashes == nil:
-		return t.columnsByKey(p.colors[0].Column)
+		return t.columnsOfValue(p.colors[0])
 	}
-	return t.columnsByKey(p.colors[0].Column + "\n" + p.dashes[0].Column)
+	both := p.colors[0]
+	both.Column += "\n" + p.dashes[0].Column
+	both.Value += "\n" + p.dashes[0].Value
+	return t.columnsOfValue(both)
 }
 
 // colorByStyledColumn lets a column with chosen colours or markers select the colour, and one with chosen dashes the

@@ -98,17 +98,25 @@ func (t Table) styleOf(c frame.Column) (merged columnStyle) {
 	return merged
 }
 
-// columnsByKey returns the columns that the Column of a [plots.ValueStyle] names, or nil if the table lacks one.
-func (t Table) columnsByKey(keys string) (names []string) {
-	candidates := slices.Concat(t.parameters, t.f.Columns())
-	for key := range strings.SplitSeq(keys, "\n") {
-		i := slices.IndexFunc(candidates, func(name string) bool {
-			return rowinfo.ColumnKey(name) == key && t.has(name)
-		})
-		if i < 0 {
+// columnsOfValue returns the columns of a value, or nil if the table lacks one.
+func (t Table) columnsOfValue(v plots.ValueStyle) (names []string) {
+	values := strings.Split(v.Value, "\n")
+	for i, key := range strings.Split(v.Column, "\n") {
+		var candidates []string
+		for _, name := range appendNew(t.parameters, t.f.Columns()) {
+			if rowinfo.ColumnKey(name) == key && t.has(name) && !slices.Contains(names, name) {
+				candidates = append(candidates, name)
+			}
+		}
+		if candidates == nil {
 			return nil
 		}
-		names = append(names, candidates[i])
+		best := 0
+		if len(candidates) > 1 { // as for wait and wait_ms
+			hasValue := func(name string) bool { return slices.Contains(rowinfo.ValueKeys(t.column(name)), values[i]) }
+			best = max(0, slices.IndexFunc(candidates, hasValue))
+		}
+		names = append(names, candidates[best])
 	}
 	return names
 }
@@ -151,9 +159,13 @@ func (t Table) nameIn(column string, row int) string {
 
 // namedColumns returns the columns, and the combinations of columns, in which a value has a name.
 func (t Table) namedColumns() (all [][]string) {
-	keys := sliceutil.Map(t.look.Styles.Values, func(v plots.ValueStyle) string { return v.Column })
-	for _, key := range sliceutil.Distinct(keys) {
-		if columns := t.columnsByKey(key); len(t.look.Styles.namesIn(key)) > 0 && t.namesOf(columns...) != nil {
+	for _, v := range t.look.Styles.Values {
+		if v.Value == "" || v.Name == "" {
+			continue
+		}
+		columns := t.columnsOfValue(v)
+		isListed := slices.ContainsFunc(all, func(listed []string) bool { return slices.Equal(listed, columns) })
+		if !isListed && t.namesOf(columns...) != nil {
 			all = append(all, columns)
 		}
 	}
@@ -176,8 +188,9 @@ func (t Table) withValueNames() Table {
 
 // checkNames fails if two values of a column would look the same.
 func (t Table) checkNames(method string) {
+	renamed := t.withValueNames()
 	for _, columns := range t.namedColumns() {
-		if t.withValueNames().combinations(columns...) < t.combinations(columns...) {
+		if renamed.combinations(columns...) < t.combinations(columns...) {
 			fail("%s: two values of %s would get the same name; give each its own", method, sweepspec.Bare(columns[0]))
 		}
 	}

@@ -408,3 +408,38 @@ func TestARelabelledValueIsTheSameInOtherPanels(t *testing.T) {
 	f := Stack(table.Where("a", "q").Plot("x", "y"), table.Relabel("a", "q", "ours").Plot("x", "y"))
 	checkIdentities(t, f, 3, map[int]string{0: "p", 1: "ours"})
 }
+
+func legendNames(f Figure) (names []string) {
+	_, legend := linesIn(f)
+	for _, entry := range legend {
+		names = append(names, entry.name)
+	}
+	return names
+}
+
+func TestNamesDistinguishesColumnsThatDifferOnlyInTheirUnit(t *testing.T) {
+	text := "wait,wait_ms,x,y\n"
+	for x := range 3 {
+		text += fmt.Sprintf("spin,500,%d,1\nspin,3000,%[1]d,2\n", x)
+	}
+	f := readText(t, text, "wait", "wait_ms", "x").Plot("x", "y").By("wait_ms").Names("3s=long", "500ms=short")
+	if got, want := legendNames(f), []string{"short", "long"}; !slices.Equal(got, want) {
+		t.Errorf("got the legend %q, want %q", got, want)
+	}
+}
+
+// Spreadsheets allow line breaks in headings and cells.
+func TestStyleAcceptsLineBreaks(t *testing.T) {
+	const column, value = "lock\nservice", "etcd\nv3"
+	text := "\"" + column + "\",disk,x,y\n"
+	for x := range 3 {
+		for y, series := range []string{"consul,ssd", "consul,hdd", `"` + value + `",ssd`, `"` + value + `",hdd`} {
+			text += fmt.Sprintf("%s,%d,%d\n", series, x, y)
+		}
+	}
+	table := readText(t, text, column, "disk", "x").Style(column, "order="+value)
+	table = table.Style(column+"=consul", "name=theirs").Style(column+"="+value, "name=ours")
+	if got := legendNames(table.Plot("x", "y")); len(got) < 2 || got[0] != "ours" || got[1] != "theirs" {
+		t.Errorf("got the legend %q, want ours and theirs first", got)
+	}
+}

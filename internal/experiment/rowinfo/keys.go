@@ -14,12 +14,15 @@ import (
 	"fence/internal/input/duration"
 )
 
+// A key has no line break, because that separates the parts of a combined key.
+var wordSeparators = strings.NewReplacer("-", "_", " ", "_", "\n", "_")
+
 // ColumnKey identifies a column across tables. It returns "lease" for lease_ms, lease_s and "Lease (s)".
 func ColumnKey(name string) string {
 	if words, unit := colname.Split(name); UnitOfTime(unit) != 0 {
 		name = words
 	}
-	name = strings.ReplaceAll(strings.ReplaceAll(name, "-", "_"), " ", "_")
+	name = wordSeparators.Replace(name)
 	if bare, unit := colname.CutUnit(name); UnitOfTime(unit) != 0 {
 		name = bare
 	}
@@ -62,7 +65,7 @@ func valueKey(text string, kind frame.Kind, unit time.Duration) string {
 	case kind == frame.Float:
 		return strconv.FormatFloat(arith.Round(x, 12), 'f', -1, 64)
 	}
-	return cmp.Or(text, "(empty)")
+	return cmp.Or(strings.ReplaceAll(text, "\n", " "), "(empty)")
 }
 
 // CombinedKeys is like ColumnKey and ValueKeys for several columns together. Each key has one line for each column,
