@@ -168,3 +168,14 @@ func TestUnitsDoNotDependOnTheSampling(t *testing.T) {
 		}
 	}
 }
+
+func TestRareSamplingIsSuggestedOnlyWhereDamageIsPossible(t *testing.T) {
+	// The slowest write takes 2 s longer than the fastest, plus the pause.
+	table := Sweep("sources=none,pauses", "pause=990ms,1010ms", "work=uniform(500ms,2500ms)", "wire-off=5ms",
+		"postures=unprotected", "trials=5").Select("work_destroyed")
+	for i, want := range []int{0, 0, 0, 1} {
+		if got := row(table, i).Remarks(); len(got) != want {
+			t.Errorf("row %d: got the remarks %q, want %d", i, got, want)
+		}
+	}
+}

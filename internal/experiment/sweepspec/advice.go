@@ -3,6 +3,7 @@ package sweepspec
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
@@ -37,18 +38,22 @@ func CanBeRare(experiments []fencekit.Experiment) bool {
 
 // RareAdvice returns the first part of a sentence that suggests rare sampling for a table of plain trials, or "" if
 // there is no cause. A cause is a row without destroyed work, or one that missed its precision for a rare event, unless
-// its posture prevents the event. e gives the postures and the parameters. The caller asks [CanBeRare], and adds how to
-// select the sampling.
-func RareAdvice(f frame.Frame, e *fencekit.Experiment, precision string) string {
+// its posture or its parameters rule the event out. experimentOf returns the experiment of a row.
+// The caller asks [CanBeRare], and adds how to select the sampling.
+func RareAdvice(f frame.Frame, experimentOf func(row int) *fencekit.Experiment, precision string) string {
 	names, err := frame.Col[string](f, "posture")
 	if err != nil || hasColumn(f, "seed") {
 		return ""
 	}
 	possible := func(row int, k lease.Counter) bool {
+		e := experimentOf(row)
+		if k == lease.WorkDestroyed && !canBeOvertaken(&e.Params) {
+			return false
+		}
 		i := slices.IndexFunc(e.Postures, func(p lease.Posture) bool { return p.Name == names[row] })
 		return i >= 0 && !postureinfo.Prevents(e.Postures[i], &e.Params, k)
 	}
-	if n := rowsWithoutDamage(f, possible); n > 0 && (e.Params.Clients > 1 || hasColumn(f, "clients")) {
+	if n := rowsWithoutDamage(f, possible); n > 0 {
 		return "The table has " + frame.Counted(n, "row") +
 			" with no destroyed work. Such damage may be too rare to appear in this many trials"
 	}
@@ -56,6 +61,28 @@ func RareAdvice(f frame.Frame, e *fencekit.Experiment, precision string) string 
 		return "The target precision was not reached in " + frame.Counted(n, "row") + " with rare events"
 	}
 	return ""
+}
+
+// canBeOvertaken reports whether the next holder's fastest write can arrive before a client's slowest one.
+func canBeOvertaken(p *lease.Params) bool {
+	if p.Clients == 1 {
+		return false
+	}
+	hasPauses := p.Sources&lease.Pauses != 0
+	if p.Failover == lease.Lossy || p.Release == lease.Uncompared || hasPauses && p.PauseRate > 0 {
+		return true // a lease can end early, or a hold can have any number of pauses
+	}
+	work, wire := p.Work.Of(p.Lease), p.WireOff
+	if p.Sources&lease.Delay != 0 {
+		wire = p.Wire
+	}
+	// The sums use floats, because the maximum of an unbounded distribution would overflow.
+	slowest := float64(work.Max()) + float64(p.Gap*time.Duration(p.Writes)) + float64(wire.Max())
+	if hasPauses && p.PauseP > 0 {
+		slowest += float64(p.Pause.Max())
+	}
+	fastest := float64(work.Min()/time.Duration(p.Writes)) + float64(p.Gap) + float64(wire.Min())
+	return slowest >= float64(p.Lease)+fastest
 }
 
 // rowsWithoutDamage counts the rows in which work could have been destroyed, but was not.

@@ -203,8 +203,10 @@ func rareMargins(length time.Duration) (margins []time.Duration) {
 // rareAdvice returns the line that suggests rare sampling below a table of plain trials, or "" if it would not help.
 // precisions holds the values of --precision.
 func (m *model) rareAdvice(e *fencekit.Experiment, f frame.Frame, precisions []string) string {
-	advice := sweepspec.RareAdvice(f, e, strings.Join(precisions, ","))
-	if advice == "" || !sweepspec.CanBeRare(m.combinations(e)) {
+	all := m.combinations(e) // each has the same number of consecutive rows
+	experimentOf := func(row int) *fencekit.Experiment { return &all[row*len(all)/f.Rows()] }
+	advice := sweepspec.RareAdvice(f, experimentOf, strings.Join(precisions, ","))
+	if advice == "" || !sweepspec.CanBeRare(all) {
 		return ""
 	}
 	return advice + "; try --sampling rare."

@@ -242,6 +242,7 @@ func TestAPlainTableWithoutEventsSuggestsRareSampling(t *testing.T) {
 		"failover" + OneLongPause:                     false,
 		"compare --sources none --work 1s --lease 9s": false,
 		"compare": false,
+		"grid --vary lease=3s,1m --vary margin=0s,1ms --work 2s": false, // no pause outlasts a minute
 	} {
 		out := strings.Join(strings.Fields(MustRun(t, Words(line)...)), " ")
 		if strings.HasSuffix(out, zeros) != want || !want && strings.Contains(out, "rare") {
