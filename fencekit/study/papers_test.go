@@ -272,3 +272,16 @@ func TestACaveatNamesOnlyOneOfManyRules(t *testing.T) {
 	}
 	wantAll(t, "remarks", strings.Join(table.Select("takeover_s").Remarks(), " "), "no work destroyed")
 }
+
+func TestTheHintOfAnAssumptionIsFolded(t *testing.T) {
+	table := SweepFamily(&locks.Family, "algorithm=kubernetes", "lead=1m", "runs=2", "outage-every=exp(20s)",
+		"outage=1s", "outage-kind=lose").Select("lost_per_hour")
+	hints := table.hints()
+	if len(hints) != 1 || slices.Contains(table.Remarks(), hints[0]) {
+		t.Fatalf("got the hints %q and the remarks %q", hints, table.Remarks())
+	}
+	_, fold, _ := strings.Cut(string(frame.Must(table.Bytes("html"))), "<details>")
+	wantAll(t, "fold", fold, hints[0])
+	wantAll(t, "text", table.String(), hints[0])
+	wantAll(t, "remarks", strings.Join(table.Remarks(), " "), "ReleaseOnCancel")
+}
