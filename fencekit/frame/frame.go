@@ -157,12 +157,21 @@ func (f Frame) Columns() []string { return mapped(f.cols, func(c Column) string 
 
 // Column returns the named column. For an unknown name, the error lists the valid names and suggests the closest match.
 func (f Frame) Column(name string) (Column, error) {
-	i, err := f.index(name)
-	if err != nil {
-		return Column{}, pkg.Errorf("column: %w", err)
+	i := f.find(name)
+	if i < 0 {
+		return Column{}, &usererr.Error{Op: pkg, Err: &columnError{f, name}}
 	}
 	return f.cols[i], nil
 }
+
+// A columnError builds its message on demand, because the search for a similar name is slow, and many callers of
+// [Frame.Column] only test whether a column exists.
+type columnError struct {
+	f    Frame
+	name string
+}
+
+func (e *columnError) Error() string { return "column: " + e.f.noColumn(e.name).Error() }
 
 // Col returns a copy of the values of the named column. Missing cells hold NaN in a float column and the zero value in
 // any other. It is an error if the column does not exist or its type is not T.
