@@ -166,16 +166,19 @@ func (p *part) findSeries() {
 
 // seriesColumnsIn returns the columns of t that correspond to those of the part's series, or nil if t lacks one.
 func (p *part) seriesColumnsIn(t Table) []string {
-	switch {
-	case p.colors == nil:
+	if p.colors == nil {
 		return nil
-	case p.dashes == nil:
-		return t.columnsOfValue(p.colors[0])
 	}
-	both := p.colors[0]
-	both.Column += "\n" + p.dashes[0].Column
-	both.Value += "\n" + p.dashes[0].Value
-	return t.columnsOfValue(both)
+	first := p.colors[0]
+	if p.dashes != nil {
+		first.Column += "\n" + p.dashes[0].Column
+		first.Value += "\n" + p.dashes[0].Value
+	}
+	own := p.t.columnsOfValue(first)
+	if !slices.ContainsFunc(own, func(name string) bool { return !t.has(name) }) {
+		return own
+	}
+	return t.columnsOfValue(first)
 }
 
 // colorByStyledColumn lets a column with chosen colours or markers select the colour, and one with chosen dashes the
