@@ -178,4 +178,12 @@ func TestRareSamplingIsSuggestedOnlyWhereDamageIsPossible(t *testing.T) {
 			t.Errorf("row %d: got the remarks %q, want %d", i, got, want)
 		}
 	}
+	for name, safe := range map[string]Table{
+		"relabelled": table.Where("sources", "none").Relabel("sources", "none", "No faults"),
+		"uncompared": Sweep("sources=none,pauses", "release="+lease.Uncompared.String(), "postures=unprotected"),
+	} {
+		if got := safe.Remarks(); got != nil {
+			t.Errorf("%s: got the remarks %q", name, got)
+		}
+	}
 }

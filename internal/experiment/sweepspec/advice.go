@@ -38,7 +38,7 @@ func CanBeRare(experiments []fencekit.Experiment) bool {
 
 // RareAdvice returns the first part of a sentence that suggests rare sampling for a table of plain trials, or "" if
 // there is no cause. A cause is a row without destroyed work, or one that missed its precision for a rare event, unless
-// its posture or its parameters rule the event out. experimentOf returns the experiment of a row.
+// its posture or its parameters rule the event out. experimentOf returns the experiment of a row, or nil.
 // The caller asks [CanBeRare], and adds how to select the sampling.
 func RareAdvice(f frame.Frame, experimentOf func(row int) *fencekit.Experiment, precision string) string {
 	names, err := frame.Col[string](f, "posture")
@@ -47,7 +47,7 @@ func RareAdvice(f frame.Frame, experimentOf func(row int) *fencekit.Experiment, 
 	}
 	possible := func(row int, k lease.Counter) bool {
 		e := experimentOf(row)
-		if k == lease.WorkDestroyed && !canBeOvertaken(&e.Params) {
+		if e == nil || k == lease.WorkDestroyed && !canBeOvertaken(&e.Params) {
 			return false
 		}
 		i := slices.IndexFunc(e.Postures, func(p lease.Posture) bool { return p.Name == names[row] })
@@ -69,7 +69,7 @@ func canBeOvertaken(p *lease.Params) bool {
 		return false
 	}
 	hasPauses := p.Sources&lease.Pauses != 0
-	if p.Failover == lease.Lossy || p.Release == lease.Uncompared || hasPauses && p.PauseRate > 0 {
+	if p.Failover == lease.Lossy || hasPauses && p.PauseRate > 0 {
 		return true // a lease can end early, or a hold can have any number of pauses
 	}
 	work, wire := p.Work.Of(p.Lease), p.WireOff
@@ -80,6 +80,9 @@ func canBeOvertaken(p *lease.Params) bool {
 	slowest := float64(work.Max()) + float64(p.Gap*time.Duration(p.Writes)) + float64(wire.Max())
 	if hasPauses && p.PauseP > 0 {
 		slowest += float64(p.Pause.Max())
+	}
+	if p.Release == lease.Uncompared { // a late release ends another client's lease early
+		return slowest >= float64(p.Lease)
 	}
 	fastest := float64(work.Min()/time.Duration(p.Writes)) + float64(p.Gap) + float64(wire.Min())
 	return slowest >= float64(p.Lease)+fastest
