@@ -16,13 +16,15 @@ import (
 	"fence/internal/evidence"
 )
 
-// These folders have the tables that 0.6.0 and 0.7.0 wrote, from this package and from the commands.
+// These folders have the tables that 0.6.0 to 0.8.0 wrote, from this package and from the commands.
 const (
 	notedTables   = releasedFolder + "/0.6.0/"
 	commandTables = "../../cmd/fence/testdata/released/0.6.0/"
 
 	notedTables07   = releasedFolder + "/0.7.0/"
 	commandTables07 = "../../cmd/fence/testdata/released/0.7.0/"
+
+	notedTables08 = releasedFolder + "/0.8.0/"
 )
 
 // tablesIn returns the paths of the tables in a folder that have a .meta.json file.
@@ -38,7 +40,7 @@ func tablesIn(t *testing.T, folder string) (paths []string) {
 
 // TestReleasedCellsKeepTheirNotes opens every table in every form, also after saving it again.
 func TestReleasedCellsKeepTheirNotes(t *testing.T) {
-	fromStudy := slices.Concat(tablesIn(t, notedTables), tablesIn(t, notedTables07))
+	fromStudy := slices.Concat(tablesIn(t, notedTables), tablesIn(t, notedTables07), tablesIn(t, notedTables08))
 	for _, path := range slices.Concat(fromStudy, tablesIn(t, commandTables), tablesIn(t, commandTables07)) {
 		again := filepath.Join(t.TempDir(), filepath.Base(path))
 		Read(path).Save(again)
@@ -106,6 +108,10 @@ func TestReleasedNotesKeepTheirKinds(t *testing.T) {
 		notedTables07 + "faults.csv": {evidence.Faults, evidence.Expression, evidence.Definition,
 			evidence.Unprotected},
 		commandTables07 + "caveats.csv": {evidence.Horizon, evidence.ScaledWork},
+
+		notedTables08 + "styled.csv":   {evidence.Correlation, evidence.MeanSquare},
+		notedTables08 + "unpaired.csv": {evidence.Unpaired},
+		notedTables08 + "hint.csv":     {evidence.Hint},
 	} {
 		notes := Read(path).f.Notes()
 		for _, kind := range kinds {

@@ -30,6 +30,8 @@ import (
 //
 // The folder 0.7.0 adds caveats and their remedies. cut and finished are one sweep, without and with end=finish. In
 // auto-finished, the pilot chose to finish the holds. faults and ratio have the other new kinds of note.
+//
+// The folder 0.8.0 adds the notes of paired differences, and hints. styled.gob has every setting of Style.
 const releasedFolder = "testdata/released"
 
 // TestReleasedTablesOpenWhole reads each table and saves it again. The values must be the same, and the new .meta.json

@@ -11,6 +11,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -422,7 +423,12 @@ func TestNamesDistinguishesColumnsThatDifferOnlyInTheirUnit(t *testing.T) {
 	for x := range 3 {
 		text += fmt.Sprintf("spin,500,%d,1\nspin,3000,%[1]d,2\n", x)
 	}
-	f := readText(t, text, "wait", "wait_ms", "x").Plot("x", "y").By("wait_ms").Names("3s=long", "500ms=short")
+	table := readText(t, text, "wait", "wait_ms", "x")
+	f := table.Plot("x", "y").By("wait_ms").Names("3s=long", "500ms=short")
+	curves, _ := linesIn(Stack(f, table.Where("wait_ms", "3s").Plot("x", "y")))
+	if len(curves) != 3 || curves[2].color != curves[1].color {
+		t.Errorf("got the curves %v, want the last two in one colour", curves)
+	}
 	if got, want := legendNames(f), []string{"short", "long"}; !slices.Equal(got, want) {
 		t.Errorf("got the legend %q, want %q", got, want)
 	}
@@ -441,5 +447,16 @@ func TestStyleAcceptsLineBreaks(t *testing.T) {
 	table = table.Style(column+"=consul", "name=theirs").Style(column+"="+value, "name=ours")
 	if got := legendNames(table.Plot("x", "y")); len(got) < 2 || got[0] != "ours" || got[1] != "theirs" {
 		t.Errorf("got the legend %q, want ours and theirs first", got)
+	}
+}
+
+func TestReleasedTablesKeepTheirStyles(t *testing.T) {
+	got := releasedGob(t, "0.8.0/styled").look.Styles
+	table := Sweep("margin=0s,1s", "postures=check", "trials=2")
+	table = table.Style("margin=1s", "name=careful", "color=green", "dash=dotted", "marker=ring", "width=2")
+	table = table.Style("margin", "order=1s,0s").Style("abort_pct", "name=Aborts (%)", "decimals=1", "bold=min")
+	want := table.Relabel("posture", "check", "Expiry check").look.Styles
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got the styles %+v, want %+v", got, want)
 	}
 }
