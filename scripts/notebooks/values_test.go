@@ -217,3 +217,19 @@ func TestSilentRequestsAndUserExpressions(t *testing.T) {
 		t.Errorf("got %+v", a)
 	}
 }
+
+func TestStylesLastThroughCells(t *testing.T) {
+	t.Parallel()
+	startSession(t).run([]cellCase{
+		{code: `t := study.Sweep("margin=0s,1s", "clients=2,3", "postures=check")
+			t = t.Style("margin=1s", "name=careful", "color=#123456").Style("abort_pct", "bold=min")
+			f := t.Plot("clients", "abort_pct").By("margin").Style("marker=none")
+			before := string(nb.Must(f.Bytes("svg")))
+			_, err := t.Frame().Column("marginms")`},
+		{code: `later := string(nb.Must(t.Where("margin", "1s").Plot("clients", "abort_pct").Bytes("svg")))
+			text := t.Select("abort_pct").String()
+			fmt.Println(string(nb.Must(f.Bytes("svg"))) == before, strings.Contains(later, "#123456"),
+				strings.Contains(text, "careful"), strings.Contains(text, "**"))`, shows: "true true true true\n"},
+		{code: "fmt.Println(err)", shows: `"margin_ms"`}, // this error holds its frame
+	}...)
+}
