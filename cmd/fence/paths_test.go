@@ -32,6 +32,12 @@ func TestNoResultNamesTheAuthorsFolder(t *testing.T) {
 		{"advise --pauses ~/doubtful.csv", some + " html"},
 		{"compare --trials 5 --pauses ~/doubtful.csv", some},
 		{"advise --preset shedlock --section file(~/p.csv)", "tex md csv"},
+		{"report --pauses ~/p.csv --wire file(~/p.csv) --work file(~/p.csv) --step file(~/p.csv)", "folder"},
+		{"player --trials 5 --pauses ~/p.csv", "html"},
+		{"player ~/run.log", "html"},
+		{"lanes --story --pauses ~/p.csv", "svg"},
+		{"explain --seed 7 --pauses ~/p.csv", "svg md"},
+		{"drift --trials 5 --pauses ~/p.csv", some},
 		{"audit ~/run.log", "svg tex md html"},
 		{"causality ~/checkout.log", some},
 	} {
