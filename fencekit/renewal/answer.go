@@ -40,7 +40,8 @@ func (a *Advice) verdictOnCounted() string {
 	switch {
 	case enough && a.today.outages.canStop && a.today.withOutages(unreachable).allLosses().estimate() > lost.Estimate:
 		return fmt.Sprintf("Whether the lease holds depends on the kind of outage. If %s, "+
-			"it is lost at most %s times a year (95 %% confidence).", a.outageKind().condition(), Yearly(lost.High))
+			"it is lost at most %s times a year (95 %% confidence).", a.outageKind().condition(),
+			Yearly(ratetext.RoundUp(lost.High)))
 	case lost.High == 0:
 		return "The lease holds for jobs of this length, as long as nothing pauses."
 	case lost.Estimate == 0 && a.doubted():

@@ -14,6 +14,7 @@ import (
 	"fence/internal/display"
 	"fence/internal/lockspec"
 	"fence/internal/present/document"
+	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -148,7 +149,7 @@ func rateCells(v interval.Interval) []document.Cell {
 	if v.Low == v.High {
 		limits = ""
 	} else if v.Estimate == 0 {
-		rate = "none seen"
+		rate, limits = "none seen", "0 to "+renewal.Yearly(ratetext.RoundUp(v.High))
 	}
 	return []document.Cell{{Text: rate, Style: display.Bold}, {Text: limits, Style: display.Dim}}
 }
