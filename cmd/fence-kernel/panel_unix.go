@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 
 	"fence/internal/notebook/cellserver"
@@ -38,8 +37,8 @@ type panel struct {
 	widgets             map[string]*widget // by the ID of their comm
 	inputs, buttons     []*widget
 	toolbar, note, view *widget
-	outdated            string     // why the controls have stopped
-	turn                sync.Mutex // held during a drawing, and taken before the queue's mutex
+	outdated            string        // why the controls have stopped
+	drawn               chan struct{} // closed when the last scheduled step is done; nil before the first
 }
 
 // takePanel reports whether an output describes a panel. It then publishes the widgets instead.
@@ -149,10 +148,22 @@ func (p *panel) reset(cause message) cellserver.Step {
 	return p.step()
 }
 
+// schedule draws a step in the background, after all earlier ones. In any other order, a drawing could erase the
+// note of a later export.
+func (p *panel) schedule(cause message, s cellserver.Step) {
+	previous, done := p.drawn, make(chan struct{})
+	p.drawn = done
+	go func() {
+		defer close(done)
+		if previous != nil {
+			<-previous
+		}
+		p.draw(cause, s)
+	}()
+}
+
 // draw shows the program's answer to a step, unless the controls have moved on.
 func (p *panel) draw(cause message, s cellserver.Step) {
-	p.turn.Lock()
-	defer p.turn.Unlock()
 	p.q.mu.Lock()
 	defer p.q.mu.Unlock()
 	if s.Export == "" && !slices.Equal(s.Values, p.step().Values) {
@@ -196,7 +207,11 @@ func (p *panel) show(cause message, s cellserver.Step, drawing string) {
 		p.toolbar.set(cause, object{"children": p.buttons})
 	}
 	s.Resting = true
-	time.AfterFunc(restDelay, func() { p.draw(cause, s) })
+	time.AfterFunc(restDelay, func() {
+		p.q.mu.Lock()
+		defer p.q.mu.Unlock()
+		p.schedule(cause, s)
+	})
 }
 
 func (p *panel) say(cause message, text string) {
@@ -212,7 +227,7 @@ func (p *panel) checkOutdated(cause message) {
 	if p.outdated != "" {
 		p.say(cause, p.outdated)
 	} else if before != "" {
-		go p.draw(cause, p.step())
+		p.schedule(cause, p.step())
 	}
 }
 

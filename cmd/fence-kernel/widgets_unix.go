@@ -122,7 +122,7 @@ func (q *queue) takeWidgetMessage(m message) bool {
 			maps.Copy(w.state, content.Data.State)
 			// Idle must not wait for the drawing. The client holds back a control's next value until then, and a
 			// click on Reset or Export would overtake it.
-			go p.draw(m, w.react(m))
+			p.schedule(m, w.react(m))
 		}
 		q.publishIdle(m)
 		return true
