@@ -31,6 +31,12 @@ nb.Tweak(func(in nb.Values) []any {
 }, nb.DurationSlider("time", 0, time.Second, 50*time.Millisecond, 0), nb.Selector("lease", "3s", "4s"),
 	nb.CheckBox("all leases", false))`
 
+// recordSent makes the page append its messages to the array sent.
+const recordSent = `sent = [], send = WebSocket.prototype.send, WebSocket.prototype.send = function (data) {
+	sent.push(typeof data === "string" ? data : new TextDecoder().decode(data));
+	send.call(this, data);
+}`
+
 func TestBrowserVoila(t *testing.T) {
 	t.Parallel()
 	s := newServer(t, voila, "/")
@@ -55,7 +61,11 @@ func TestBrowserVoila(t *testing.T) {
 	p.do(`button(0, "Reset").click()`)
 	p.says(0, "time=0s, lease=3s, all leases=false")
 	p.until(`menu.selectedIndex === 0 && area(0).querySelector(".widget-readout").innerText === "0.00"`)
-	p.drag(0, 0, 1.1) // Export must not overtake the last position while a slow drawing is in progress
+	// The client sends a position only after the kernel has acknowledged the previous one. Unlike a hand, a script
+	// can click within that round trip.
+	p.do("%s", recordSent)
+	p.drag(0, 0, 1.1)
+	p.until(`sent.some(message => message.includes('"value":1}'))`)
 	p.do(`button(0, "Export PNG").click()`)
 	p.says(0, "time-1s-lease-3s")
 

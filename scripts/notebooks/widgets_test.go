@@ -6,7 +6,9 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -101,5 +103,39 @@ func TestWidgetsFollowTheProtocol(t *testing.T) {
 	check.Stdin = bytes.NewReader(log)
 	if said, err := check.CombinedOutput(); err != nil {
 		t.Errorf("%v (scripts/needs.sh --install voila installs ipywidgets)\n%s", err, said)
+	}
+}
+
+// A client holds back a slider's next value until the kernel is idle. If that waited for the drawing, a click would
+// overtake the value.
+func TestWidgetsAcceptChangesDuringADrawing(t *testing.T) {
+	t.Parallel()
+	const cell = `t := study.Sweep("margin=0s,1s", "trials=10")
+	nb.Tweak(func(in nb.Values) []any {
+		for {
+			if _, err := os.Stat("hold"); err != nil {
+				return []any{t.Plot("margin", "abort_pct")}
+			}
+			time.Sleep(10 * time.Millisecond)
+		}
+	}, nb.Slider("x", 0, 9, 1, 0))`
+	e := &editor{session: startSession(t), ids: map[any]any{}}
+	e.execute("first", cell, "Export PNG")
+	hold := filepath.Join(e.dir, "hold")
+	if err := os.WriteFile(hold, nil, 0o666); err != nil {
+		t.Fatal(err)
+	}
+	e.expect(e.update("x", "value", 1), "Drawing")
+	for x := 2; x <= 9; x++ {
+		e.expect(e.update("x", "value", x))
+	}
+	e.expect(e.to("Export PNG", `{"method": "custom", "content": {"event": "click"}}`))
+	if err := os.Remove(hold); err != nil {
+		t.Fatal(err)
+	}
+	const drawing, export = "Shown for x=9.", "-x-9"
+	e.expect(e.to("x", `{}`), drawing, export)
+	if log := fmt.Sprint(e.log); strings.Index(log, export) < strings.Index(log, drawing) {
+		t.Error("the export has overtaken the drawing, which erases its note")
 	}
 }
