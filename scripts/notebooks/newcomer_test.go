@@ -145,8 +145,11 @@ func TestBrowserFirstTwoCells(t *testing.T) {
 	p.do(`editor(0).focus()`)
 	p.press(`Sweep("marg`)
 	p.tabUntil(`shown(".jp-Completer-item", "margin=")`)
-	p.press(kb.Enter)
-	p.until(`editor(0).innerText.endsWith("margin=")`)
+	const completed = `editor(0).innerText.endsWith("margin=")`
+	if !ask[bool](p, completed) { // Tab itself accepts the only item if a late reply has opened the list
+		p.press(kb.Enter)
+	}
+	p.until(completed)
 	p.press(kb.Tab, shift)
 	p.until(`shown(".jp-Tooltip", "Sweep runs the lease model")`)
 	p.photograph("first-help")
