@@ -70,7 +70,8 @@ func (f Figure) settings() plots.Finish {
 }
 
 // XLabel sets the label of the x axis. On a time axis the unit is appended to the label. If the label already ends in a
-// time unit, such as "(ms)", the axis uses that unit.
+// time unit, such as "(ms)", the axis uses that unit. If it ends in "(%)", the ticks of a CDF's fraction or of a rate
+// per write are percentages. Positions, such as that of [Figure.HLine], remain fractions.
 func (f Figure) XLabel(text string) Figure {
 	return f.with("XLabel", hasAxes, func(f *Figure) { f.x.label = text })
 }

@@ -13,6 +13,9 @@ import (
 	"fence/plots"
 )
 
+// cdfColumn names the column on the y axis of a CDF, which no table has.
+const cdfColumn = "fraction"
+
 // CDF returns a figure of the cumulative distribution of a column: for each x, the fraction of rows whose value is at
 // most x. Use it on a table with a row for each trial or run, such as that of a sweep with rows=trials or rows=runs.
 //
@@ -27,7 +30,7 @@ func (t Table) CDF(column string) Figure {
 	t = t.asking(column).notingRepeatedTrials(t.withoutSeed()).notingMixedEnds(t.withoutSeed())
 	return Figure{
 		kind: "a CDF", can: hasAxes | hasSeries | hasFacets | canShowTail, chart: cdfChart,
-		t: t, x: t.numeric(column), y: axis{column: frame.Floats("fraction", nil), wrapped: true},
+		t: t, x: t.numeric(column), y: axis{column: frame.Floats(cdfColumn, nil), wrapped: true},
 		finish: plots.Finish{Legend: plots.Inside},
 	}
 }

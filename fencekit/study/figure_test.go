@@ -516,6 +516,28 @@ func TestACDFOfRunsHasACurveForEachAlgorithm(t *testing.T) {
 	}
 }
 
+func TestALabelInPerCentConvertsOnlyFractions(t *testing.T) {
+	own := readText(t, "n,late_per_write,late_pct,fraction\n1,0.07,0.07,0.07\n2,0.29,0.29,0.29\n", "n")
+	cases := []struct {
+		name   string
+		figure Figure
+		want   string
+	}{
+		{"CDF", own.CDF("n").YLabel("Runs (%)"), "29"},
+		{"tail", own.CDF("n").Tail().LogY().YLabel("Runs [%]"), "29"},
+		{"rate per write", own.Plot("n", "late_per_write").YLabel("Late (%)"), "29"},
+		{"bars", own.Bars("n", "late_per_write").YLabel("Late (%)"), "29"},
+		{"CDF without a unit", own.CDF("n").YLabel("Runs"), "0.29"},
+		{"percentage", own.Plot("n", "late_pct").YLabel("Late (%)"), "0.29"},
+		{"unknown unit", own.Plot("n", "fraction").YLabel("Late (%)"), "0.29"},
+	}
+	for _, c := range cases {
+		if texts := textsIn(c.figure.YTicks(0.07, 0.29)); !slices.Contains(texts, c.want) {
+			t.Errorf("%s: got the texts %q, want a tick %s", c.name, texts, c.want)
+		}
+	}
+}
+
 func TestCaptionsSayWhatCouldMislead(t *testing.T) {
 	costs := readText(t, "algorithm,n,sent,violated_pct\na,3,5,0\na,5,9,0\nb,3,2,0\nb,5,4,73\n", "algorithm", "n")
 	tail := readText(t, "took_ms\n1\n2\n9\n").CDF("took").XLabel("Wait (ms)").Tail()

@@ -100,22 +100,29 @@ func (a axis) addLabel(to *plots.Axis) {
 	}
 	label, unit := a.labelled()
 	to.Label = label
-	if rowinfo.TimeIn(a.column) != 0 {
+	if rowinfo.TimeIn(a.column) != 0 || a.isFraction() {
 		to.Unit = unit
 	}
+}
+
+// isFraction reports whether the axis shows a share of a whole, as the y axis of a CDF does.
+func (a axis) isFraction() bool {
+	return isPerWrite(a.column) || a.wrapped && a.column.Name == cdfColumn
 }
 
 var endsInUnit = lazyregexp.New(`[(\[]([^()\[\]]*)[)\]]$`)
 
 // labelled returns the label of the axis, and the divisor that converts the column's values to the label's unit, such
 // as 1000 for milliseconds shown as seconds. On a time axis, the user's label selects the unit if it ends in one, and
-// gets the unit appended otherwise.
+// gets the unit appended otherwise. A label that ends in "(%)" converts a fraction.
 func (a axis) labelled() (label string, per float64) {
 	switch m := endsInUnit.FindStringSubmatch(a.label); {
 	case a.label == "" && a.hasMarkup:
 		return a.own.String(), a.own.Per
 	case a.label == "":
 		return literal(a.own.Title()), a.own.Per
+	case m != nil && m[1] == "%" && a.isFraction():
+		return a.label, 0.01
 	case rowinfo.TimeIn(a.column) == 0:
 		return a.label, 1
 	case m != nil && rowinfo.UnitOfTime(m[1]) != 0:
