@@ -517,7 +517,8 @@ func TestACDFOfRunsHasACurveForEachAlgorithm(t *testing.T) {
 }
 
 func TestALabelInPerCentConvertsOnlyFractions(t *testing.T) {
-	own := readText(t, "n,late_per_write,late_pct,fraction\n1,0.07,0.07,0.07\n2,0.29,0.29,0.29\n", "n")
+	own := readText(t, "n,late_per_write,late_per_write_diff,late_pct,fraction\n"+
+		"1,0.07,0.07,0.07,0.07\n2,0.29,0.29,0.29,0.29\n", "n")
 	cases := []struct {
 		name   string
 		figure Figure
@@ -526,6 +527,7 @@ func TestALabelInPerCentConvertsOnlyFractions(t *testing.T) {
 		{"CDF", own.CDF("n").YLabel("Runs (%)"), "29"},
 		{"tail", own.CDF("n").Tail().LogY().YLabel("Runs [%]"), "29"},
 		{"rate per write", own.Plot("n", "late_per_write").YLabel("Late (%)"), "29"},
+		{"difference", own.Plot("n", "late_per_write_diff").YLabel("Late (%)"), "29"},
 		{"bars", own.Bars("n", "late_per_write").YLabel("Late (%)"), "29"},
 		{"CDF without a unit", own.CDF("n").YLabel("Runs"), "0.29"},
 		{"percentage", own.Plot("n", "late_pct").YLabel("Late (%)"), "0.29"},
@@ -536,6 +538,8 @@ func TestALabelInPerCentConvertsOnlyFractions(t *testing.T) {
 			t.Errorf("%s: got the texts %q, want a tick %s", c.name, texts, c.want)
 		}
 	}
+	wantAll(t, "the error", mistake(func() { own.Style("late_per_write", "name=Late (%)") }), "YLabel")
+	own.Style("late_pct", "name=Late (%)").Style("late_per_write=0.07", "name=low (%)")
 }
 
 func TestCaptionsSayWhatCouldMislead(t *testing.T) {

@@ -62,6 +62,9 @@ func (t Table) Style(what string, settings ...string) Table {
 	}
 	for _, setting := range settings {
 		switch key, text := cutSetting(setting); {
+		case key == "name" && !isValue && isFraction(c) && unitAtEnd(text) == "%":
+			fail("Style: %s holds fractions, so its name cannot end in (%%); use YLabel, which converts the ticks, "+
+				"or Derive a column of percentages", word)
 		case key == "name" && text != "":
 			look.Name = text
 		case setLook(&look, key, text):

@@ -107,26 +107,39 @@ func (a axis) addLabel(to *plots.Axis) {
 
 // isFraction reports whether the axis shows a share of a whole, as the y axis of a CDF does.
 func (a axis) isFraction() bool {
-	return isPerWrite(a.column) || a.wrapped && a.column.Name == cdfColumn
+	return isFraction(a.column) || a.wrapped && a.column.Name == cdfColumn
+}
+
+// isFraction reports whether a column holds rates per write, or their differences.
+func isFraction(c frame.Column) bool {
+	return isPerWrite(c) || strings.HasSuffix(c.Name, "_per_write_diff")
 }
 
 var endsInUnit = lazyregexp.New(`[(\[]([^()\[\]]*)[)\]]$`)
+
+// unitAtEnd returns the text in the parentheses or brackets at the end of a label, or "".
+func unitAtEnd(label string) string {
+	if m := endsInUnit.FindStringSubmatch(label); m != nil {
+		return m[1]
+	}
+	return ""
+}
 
 // labelled returns the label of the axis, and the divisor that converts the column's values to the label's unit, such
 // as 1000 for milliseconds shown as seconds. On a time axis, the user's label selects the unit if it ends in one, and
 // gets the unit appended otherwise. A label that ends in "(%)" converts a fraction.
 func (a axis) labelled() (label string, per float64) {
-	switch m := endsInUnit.FindStringSubmatch(a.label); {
+	switch unit := unitAtEnd(a.label); {
 	case a.label == "" && a.hasMarkup:
 		return a.own.String(), a.own.Per
 	case a.label == "":
 		return literal(a.own.Title()), a.own.Per
-	case m != nil && m[1] == "%" && a.isFraction():
+	case unit == "%" && a.isFraction():
 		return a.label, 0.01
 	case rowinfo.TimeIn(a.column) == 0:
 		return a.label, 1
-	case m != nil && rowinfo.UnitOfTime(m[1]) != 0:
-		return a.label, a.own.In(rowinfo.UnitOfTime(m[1])).Per
+	case rowinfo.UnitOfTime(unit) != 0:
+		return a.label, a.own.In(rowinfo.UnitOfTime(unit)).Per
 	}
 	return a.label + " (" + a.own.Unit + ")", a.own.Per
 }
