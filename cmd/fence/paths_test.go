@@ -2,19 +2,23 @@ package main
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/fencekit/frame"
 	"fence/internal/testenv"
 )
 
 func TestNoResultNamesTheAuthorsFolder(t *testing.T) {
 	testenv.Slow(t)
 	home, results := t.TempDir(), t.TempDir() // both are named after this test
+	chrony := string(frame.Must(os.ReadFile("../../data/clocks/drawn-tracking.log")))
 	t.Chdir(home)
+	WriteFile(t, "tracking.log", chrony+"a line that causes a remark\n")
 	WriteFile(t, "p.csv", "# recorded: 600s\npause_ms\n4000\n9000\n")
 	WriteFile(t, "doubtful.csv", "# recorded: 600s\npause_ms,other_ms\n4000,99000\n9000,1\n")
 	MustRun(t, "lanes", "--seed", "7", "--pauses", filepath.Join(home, "p.csv"), "-o", "run.log")
@@ -40,6 +44,8 @@ func TestNoResultNamesTheAuthorsFolder(t *testing.T) {
 		{"drift --trials 5 --pauses ~/p.csv", some},
 		{"audit ~/run.log", "svg tex md html"},
 		{"causality ~/checkout.log", some},
+		{"clock ~/checkout.log", some},
+		{"clock ~/tracking.log", some},
 	} {
 		for format := range strings.FieldsSeq(c[1]) {
 			line := fmt.Sprintf("%s -o '%s/%d.%s'", strings.ReplaceAll(c[0], "~", "'"+home+"'"), results, i, format)

@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/clocksync/ntplog"
 	"fence/fencekit/frame"
+	"fence/internal/input/filename"
 	"fence/internal/input/textfile"
 	"fence/internal/sliceutil"
 )
@@ -32,6 +33,8 @@ func ReadDaemon(path string) (Report, error) {
 
 // OfDaemon reports the log of a time daemon. The summary has a row for each series.
 func OfDaemon(l *ntplog.Log) (Report, error) {
+	l = new(*l)
+	l.Name = filename.Recorded(l.Name) // the caption and the remarks are saved with figures and tables
 	r := Report{Title: "The local clock in " + l.Format, Bound: l.Bound, Remarks: l.Remarks()}
 	if untimed := sliceutil.Where(l.Samples, func(s sample) bool { return s.Time.IsZero() }); untimed != nil {
 		r.Remarks = append(r.Remarks,
