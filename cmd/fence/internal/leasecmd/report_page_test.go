@@ -172,6 +172,26 @@ func TestAReportWhoseFiguresHaveNoPlace(t *testing.T) {
 	}
 }
 
+func TestAReportDistinguishesFilesOfOneName(t *testing.T) {
+	testenv.Slow(t)
+	home := t.TempDir()
+	t.Chdir(home)
+	args := []string{"report", "-o", "ours"}
+	for _, flag := range []string{"pause", "step"} {
+		if err := os.Mkdir(flag, 0o777); err != nil {
+			t.Fatal(err)
+		}
+		path := filepath.Join(home, flag, "x.csv")
+		WriteFile(t, path, "# recorded: 600s\ntook_ms\n4000\n9000\n")
+		args = append(args, "--"+flag, "file("+path+")")
+	}
+	MustRun(t, args...)
+	page := Files(t)["ours/report.md"]
+	if err := ContainsAll(page, "| pause | file(pause/x.csv", "| step | file(step/x.csv"); err != nil {
+		t.Error(err)
+	}
+}
+
 // With parameters of the reader's the report is about those: no claims, no paragraphs about the published figures, and no picture of
 // what no run shows.
 func TestAReportOnYourLease(t *testing.T) {
