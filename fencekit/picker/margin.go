@@ -11,6 +11,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/nb"
+	"fence/internal/evidence"
 	"fence/internal/experiment/marginwindow"
 	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
@@ -67,6 +68,7 @@ const marginWidth = 900 * vg.Inch / 96
 func marginDrawing(e fencekit.Experiment, margins []time.Duration) func(margin time.Duration) []any {
 	e.Postures, e.Params.Margin = []lease.Posture{lease.Check}, 0
 	curves := nb.Must(fencekit.CompareMargins(nb.Context(), e, margins))
+	curves = evidence.ForDisplay(curves) // otherwise each drawing would rewrite the same limits
 	w, missing := lanesWindow(e, margins)
 	if w != nil {
 		log := nb.Must(e.Log(w.Seed, lease.Check))
