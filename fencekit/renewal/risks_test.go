@@ -70,6 +70,13 @@ func TestRisksOfOneFault(t *testing.T) {
 		{"patroni", timed(100, 10, 10), Fault{Pause: 45 * second}, false, []string{onZooKeeper, onZooKeeper}},
 		{"patroni", timed(100, 10, 10), Fault{Pause: 29 * second}, false, []string{"", onZooKeeper}},
 		{"patroni", timed(100, 10, 10), Fault{Pause: 30 * second}, false, []string{onZooKeeper, onZooKeeper}},
+		// Only newer versions raise the ttl to 20 s. If the pause outlasts that too, one fence covers both.
+		{"patroni", timed(19, 8, 2), Fault{Pause: 16 * second}, false,
+			[]string{"changed:not-as-given may-lose:watchdog", ""}},
+		{"patroni", timed(19, 8, 2), Fault{Pause: 17 * second}, false,
+			[]string{"may-overlap:old-patroni changed:not-as-given may-lose:watchdog", ""}},
+		{"patroni", timed(19, 8, 2), Fault{Pause: 18 * second}, false,
+			[]string{"needs-fence:pause may-overlap:worker-runs-on changed:not-as-given", ""}},
 	} {
 		l := preset(t, c.system)
 		c.change(&l)

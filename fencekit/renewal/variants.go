@@ -15,7 +15,7 @@ type variant struct {
 	mark   string        // the same for a table, if the variant can allow two leaders
 	change func(*system) // turns a copy of the modelled system into the variant
 	// asGiven means that the variant uses values which the modelled version corrects. Whoever gives such values may
-	// well run it, so two leaders in it make the settings unsafe.
+	// well run it, so two leaders without a pause make the settings unsafe.
 	asGiven bool
 	// remedy returns a sentence on what makes the variant behave like the modelled system. If it is nil, the remedy
 	// is longer timeouts.
@@ -46,16 +46,16 @@ func (l *Lease) variantRisks(g *Lease, c concern) (all []risk) {
 		if harm != "" {
 			r.Requires = v.requires
 		}
-		// A fence covers the shorter lease too. A watchdog does not, since it goes by the lease that was asked for.
-		isCovered := c.outlasts(g) && (l.rules().worker == "" || other.Lasts >= g.Lasts)
-		if addsOverlap(v) || !v.asGiven && c.outlasts(&other) && !isCovered {
+		// A fence covers the shorter lease too. A watchdog covers only the lease that was asked for.
+		isCovered := c.outlasts(g) && (l.rules().worker == "" || v.asGiven || other.Lasts >= g.Lasts)
+		if addsOverlap(v) || c.outlasts(&other) && !isCovered {
 			r.Severity, r.Mark, harm = lockspec.MayOverlap, v.mark, twoLeaders
 		}
 		if harm == "" {
 			continue
 		}
 		r.claim = v.when + ", " + harm
-		if r.Severity == lockspec.MayOverlap && v.asGiven {
+		if v.asGiven && addsOverlap(v) {
 			r.Severity, r.headline = lockspec.Unsafe, "Unsafe: "+v.when+", "+allowsTwo+"."
 		}
 		if v.remedy != nil {
@@ -68,7 +68,9 @@ func (l *Lease) variantRisks(g *Lease, c concern) (all []risk) {
 		combined := sliceutil.Where(l.rules().variants, func(w variant) bool {
 			return w.name == v.name || w.remedy == nil && !addsOverlap(w)
 		})
-		r.fix = l.safeIn(combined, func(fix *Lease) bool { return c.harm(g, fix) == "" })
+		r.fix = l.safeIn(combined, func(fix *Lease) bool {
+			return c.harm(g, fix) == "" && (c.outlasts(g) || !c.outlasts(fix))
+		})
 		r.Remedy = l.recommend("There, use ", r.fix)
 		if r.fix != nil && r.Severity == lockspec.MayLose && r.fix.Deadline > g.Deadline {
 			r.Remedy = "There, use a " + l.deadlineName() + " of " + Seconds(r.fix.Deadline) + " and a " +
