@@ -111,7 +111,7 @@ func saved(t *testing.T, flags, form string) (data, prose string) {
 
 // hasPicture reports whether advise can draw the answer. It cannot if there is no limit to plot.
 func hasPicture(settings, question string) bool {
-	survivesAnyOutage := regexp.MustCompile("redlock|shedlock|dynamodb --section").MatchString(settings)
+	survivesAnyOutage := regexp.MustCompile("redlock|shedlock|(dynamodb|redisson).* --section").MatchString(settings)
 	return question != noFault && !(question == outage && survivesAnyOutage)
 }
 
