@@ -25,14 +25,15 @@ type Axis struct {
 // an expression. The column then has the parameter's name, and holds the values as text.
 func (x Axis) Column() string { return x.parameter().Column() }
 
-// kindText is the kind of an axis that has an expression among its values.
+// kindText is the kind of an axis that has an expression, or an automatic warm-up, among its values.
 const kindText = "text"
 
 // parameter describes the axis's column. A name that is not built in belongs to one of the user's own parameters.
 func (x Axis) parameter() Parameter {
 	a, err := LookupParameter(x.Name)
 	if err == nil {
-		if a.Kind != kindDist && slices.ContainsFunc(x.Values, a.isComputed) {
+		isText := func(value string) bool { return a.isComputed(value) || strings.TrimSpace(value) == autoWarmUp }
+		if a.Kind != kindDist && slices.ContainsFunc(x.Values, isText) {
 			return Parameter{Name: a.Name, label: a.label, Kind: kindText, Meaning: a.Meaning}
 		}
 		return a

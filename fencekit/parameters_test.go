@@ -35,7 +35,9 @@ func keys(t *testing.T, b []byte) (names []string) {
 }
 
 func TestParametersAreTheKeysOfTheFile(t *testing.T) {
-	b, err := json.Marshal(lease.Default())
+	p := lease.Default()
+	p.WarmUp = 0 // the default is omitted
+	b, err := json.Marshal(p)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +59,7 @@ var others = map[string]string{
 	"gap": "1ms", "writes": "3", "pause-p": "0.125", "pause-rate": "0.5", "pause": "lognormal(20ms,1.2)", "wire-off": "1ms",
 	"wire": "uniform(1ms,2ms)", "step": "5ms", "step-every": "exp(1m30s)", "drift": "-1000", "sources": "pauses,drift",
 	"failover": "lossy", "failover-every": "exp(5s)", "failover-loses": "0-4", "release": "owner+token", "early-release": "true",
-	"clock": "monotonic", "rmw": "true", "fence": "reads+writes",
+	"clock": "monotonic", "rmw": "true", "fence": "reads+writes", "warm-up": "5m0s",
 }
 
 func TestEveryParameterIsSetAloneAndReadBack(t *testing.T) {
@@ -154,13 +156,13 @@ func TestDescribe(t *testing.T) {
 	}
 	e.Trials, e.Params.Lease, e.Params.ReadModifyWrite = 1, 2*time.Second, true
 	if got, want := e.Describe(),
-		"1 trial (seed 5) used lease 2s, rmw true. The work takes 260ms to 1.9s with a 2s lease; "+
-			"fence 0.8.0"; got != want {
+		"1 trial (seed 5) used lease 2s, rmw true. The work takes 260ms to 1.9s with a 2s lease. "+
+			"Holds are counted after a warm-up of 60 s; fence 0.8.0"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	for _, c := range []struct{ name, value, want string }{
-		{"work", "uniform(1s,2s)", "lease 2s, work uniform(1s,2s), rmw true; fence"}, // no share of anything
-		{"work", "exp(0.3)", "work takes 600ms on average with a 2s lease; fence"},
+		{"work", "uniform(1s,2s)", "lease 2s, work uniform(1s,2s), rmw true. Holds"}, // no share of anything
+		{"work", "exp(0.3)", "work takes 600ms on average with a 2s lease. Holds"},
 		{"pause-rate", "18.830084773323506", "pause-rate 18.83, rmw true. The work"},
 	} {
 		a, err := fencekit.LookupParameter(c.name)

@@ -120,7 +120,7 @@ func TestLogsOfChangedModelsAgreeWithTheCounts(t *testing.T) {
 func TestPartsThatChangeNothingLogTheSameEvents(t *testing.T) {
 	for _, e := range variants(t, unchanged) {
 		stock := e
-		stock.Parts = nil
+		stock.Parts, stock.Params.WarmUp = nil, 0
 		for seed := range uint64(20) {
 			for _, p := range []lease.Posture{lease.Fencing, lease.Check} {
 				got, want := frame.Must(e.Log(seed, p)), frame.Must(stock.Log(seed, p))

@@ -145,7 +145,7 @@ func TestParamsRoundTrip(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var q Params
+		q := Params{WarmUp: AutoWarmUp} // which is omitted
 		if err := json.Unmarshal(b, &q); err != nil {
 			t.Fatalf("%s: %v", b, err)
 		}

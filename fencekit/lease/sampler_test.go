@@ -261,7 +261,7 @@ func TestTheSamplerRefusesEarlyRelease(t *testing.T) {
 func TestGoldenWeights(t *testing.T) {
 	hash := fnv.New64a()
 	for _, c := range exactRates {
-		m := newSampler(t, paramsOf(t, c.params)).Clone()
+		m := newSampler(t, paramsOf(t, c.params+`,'warm-up':0`)).Clone()
 		for seed := range uint64(20) {
 			run, w := m.Trial(seed)
 			fmt.Fprintln(hash, math.Float64bits(w), run.End())

@@ -60,7 +60,7 @@ func TestCaveatsOfTheLibraryReachItsCharts(t *testing.T) {
 	}
 	margins := frame.Must(fencekit.CompareMargins(ctx, e, fencekit.DefaultMargins()))
 	trials := frame.Must(fencekit.Trials(ctx, e))
-	for _, phrase := range []string{"not counted", "steps per clock"} {
+	for _, phrase := range []string{"not counted", "warm-up is too short"} {
 		for _, c := range []struct {
 			chart frameChart
 			f     frame.Frame

@@ -52,7 +52,7 @@ func TestLongPausesOfOwnFaultsAreFinished(t *testing.T) {
 				a.Pauses[i].For = length
 			}
 		})
-		words := []string{"pause-p=0.1", "failover=lossy", "trials=20"}
+		words := []string{"pause-p=0.1", "failover=lossy", "warm-up=0s", "trials=20"}
 		got := With(longer).Sweep(append(words, "pause=1s")...)
 		want := Sweep(append(words, "pause="+length.String())...)
 		for _, name := range []string{"work_destroyed_per_trial", "unlocked_applied_per_hour", "abort_pct",
@@ -87,12 +87,12 @@ func TestACachedSweepKeepsItsNoteAndWarnings(t *testing.T) {
 	for range 2 {
 		var table Table
 		got := logged(func() { table = Sweep("lease=5s,10s", "step-every=1h", "trials=200", "end=cut") })
-		if strings.Count(got, "warning: step-every") != 1 {
+		if strings.Count(got, "warning: the warm-up") != 1 {
 			t.Errorf("the warnings are %q", got)
 		}
 		short := table.Where("lease", "5s")
-		wantAll(t, "the table", unwrapped(short.String()), "are not counted", "= 1h gives")
-		if got := short.Remarks(); len(got) != 1 || !strings.Contains(got[0], "exp(1h") {
+		wantAll(t, "the table", unwrapped(short.String()), "are not counted", "warm-up is too short")
+		if got := short.Remarks(); len(got) != 1 || !strings.Contains(got[0], "longer horizon") {
 			t.Errorf("the remarks are %q", got)
 		}
 	}
