@@ -207,7 +207,7 @@ func TestHeatmapOfManyCellsAndLongNames(t *testing.T) {
 	}
 }
 
-// Names across are all there, turned where they do not fit beside each other, and cut where they are long.
+// Names across are all there, turned where they do not fit beside each other, and wrapped where they are long.
 func TestNoNameOfACellIsLeftOut(t *testing.T) {
 	for _, long := range []string{"", " that is longer than there is room for"} {
 		var names []string
@@ -237,7 +237,7 @@ func TestNoNameOfACellIsLeftOut(t *testing.T) {
 				t.Errorf("%q is not turned: %v", box.Text, box.Rectangle)
 			}
 		}
-		if found != len(names) || (cut > 0) != (long != "") {
+		if found != len(names) || cut > 0 {
 			t.Errorf("got %d names of 10, %d of them cut", found, cut)
 		}
 		for _, finding := range overlaps(t, figure) {

@@ -53,12 +53,13 @@ func TestLettersThatTheTypefaceLacksAreNumbered(t *testing.T) {
 }
 
 func TestCutNamesDoNotLookAlike(t *testing.T) {
-	long := strings.Repeat("W", 20)
+	long := strings.Repeat("W", 140) // too long to be wrapped
 	names := []string{long + long + "1", long + long + "2", long + "a" + long, long + "b" + long}
 	for kind, f := range figuresOfNames(names) {
 		texts := sliceutil.Map(frame.Must(f.Texts()), func(b TextBox) string { return b.Text })
 		cut := sliceutil.Distinct(sliceutil.Where(texts, func(s string) bool { return strings.Contains(s, "…") }))
-		if all := strings.Join(texts, ""); len(cut) != len(names) || !strings.Contains(all, names[2]) || !strings.Contains(all, names[3]) {
+		all := strings.Join(texts, "")
+		if len(cut) != len(names) || !strings.Contains(all, names[2]) || !strings.Contains(all, names[3]) {
 			t.Errorf("%s draws %q", kind, texts)
 		}
 	}

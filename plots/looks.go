@@ -121,7 +121,15 @@ func (s styleSheet) styles(p *canvas.Renderer, own, peers []ValueStyle) []Style 
 	for _, a := range styleAttributes {
 		a.resolveConflicts(p, looks, styles)
 	}
-	return sliceutil.Map(own, func(v ValueStyle) Style { return styles[slices.Index(keys, v.Key)] })
+	drawn := sliceutil.Map(own, func(v ValueStyle) Style { return styles[slices.Index(keys, v.Key)] })
+	for i, v := range own { // beyond the theme's styles, a series takes a colour that is reserved but not drawn
+		at := slices.Index(keys, v.Key)
+		hasColor := func(s Style) bool { return s.Color == drawn[i].Color }
+		if at >= len(p.Series) && looks[at].Color == "" && sliceutil.Count(drawn, hasColor) > 1 {
+			styleAttributes[0].takeUnused(p, drawn, i)
+		}
+	}
+	return drawn
 }
 
 // A styleAttribute is one of the properties that distinguish series.
@@ -150,18 +158,22 @@ var styleAttributes = []styleAttribute{
 // resolveConflicts replaces each default that resembles the chosen attribute of another series, if the theme has an
 // unused one.
 func (a styleAttribute) resolveConflicts(p *canvas.Renderer, looks []ValueStyle, styles []Style) {
+	for chosen := range looks {
+		for other := range looks {
+			if a.isSet(looks[chosen]) && !a.isSet(looks[other]) && a.alike(styles[chosen], styles[other]) {
+				a.takeUnused(p, styles, other)
+			}
+		}
+	}
+}
+
+// takeUnused gives one of the styles the first attribute of the theme that none of them has, if there is one.
+func (a styleAttribute) takeUnused(p *canvas.Renderer, styles []Style, which int) {
 	isUnused := func(candidate Style) bool {
 		return !slices.ContainsFunc(styles, func(s Style) bool { return a.alike(s, candidate) })
 	}
-	for chosen := range looks {
-		for other := range looks {
-			if !a.isSet(looks[chosen]) || a.isSet(looks[other]) || !a.alike(styles[chosen], styles[other]) {
-				continue
-			}
-			if i := slices.IndexFunc(p.Series, isUnused); i >= 0 {
-				a.copy(&styles[other], p.Series[i])
-			}
-		}
+	if i := slices.IndexFunc(p.Series, isUnused); i >= 0 {
+		a.copy(&styles[which], p.Series[i])
 	}
 }
 

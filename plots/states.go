@@ -38,7 +38,7 @@ func (f *Figure) InState(state int) *Figure {
 	}
 	core := *body.Chart
 	core.State = state
-	if core.Legend == chart.Inside { // it would jump to wherever the data of each state leave space
+	if core.Legend.IsAmongData() { // a spot that is free in one state need not be free in the others
 		core.Legend = chart.Outside
 	}
 	body.Chart = &core

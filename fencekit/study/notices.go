@@ -19,6 +19,7 @@ func (f Figure) notingUnevenTimes() Table {
 
 // warnOfDrawing prints what a saved figure lacks or guesses, since few read its caption before they use it.
 func (f Figure) warnOfDrawing(made plots.Figure) {
+	warn(f.overriddenStyles())
 	var method, remedy string
 	for _, chart := range f.charts() {
 		switch {

@@ -19,7 +19,7 @@ func (t *Table) Across(name string) *Table {
 	labels := slices.Delete(sliceutil.UpTo(t.Labels), at, at+1)
 	values := sliceutil.Distinct(sliceutil.Map(t.Rows, func(row []string) string { return row[at] }))
 	labels, implied := t.withoutImplied(labels, at)
-	wide := &Table{Caption: textutil.Paragraph(t.Caption, implied), Labels: len(labels)}
+	wide := &Table{Caption: textutil.Paragraph(t.Caption, implied), Labels: len(labels), Markup: t.Markup}
 	for _, column := range labels {
 		wide.addHead(t, column, t.Head[column])
 	}
@@ -32,8 +32,10 @@ func (t *Table) Across(name string) *Table {
 	for column := t.Labels; column < len(t.Head); column++ {
 		for _, value := range values {
 			above := span{measure: t.Head[column], value: value}
-			if t.Right[at] { // a number needs its name
+			if t.Right[at] { // a number needs the name of its column
 				above.measure += ", by " + t.Head[at]
+			}
+			if t.Right[at] && !slices.Contains(t.Markup, value) {
 				value = t.Head[at] + " " + value
 			}
 			if !isSingle {

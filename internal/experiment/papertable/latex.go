@@ -85,6 +85,44 @@ func (t *Table) typeset(column int) []string {
 	return texts
 }
 
+// afterUnits matches an estimate. Its group holds what follows the units digit: the decimals and the interval.
+var afterUnits = lazyregexp.New(`^(?:[<>] )?−?\d+(?:,\d{3})*((?:\.\d+)?(?: [\[±][^×\n]*)?)$`)
+
+// padding returns the invisible text that each cell of a right-aligned column needs at its end, so that the decimal
+// points of the estimates line up. It consists of the characters that other cells have there. Digits are equally wide.
+func (t *Table) padding(column int) []string {
+	pads := make([]string, len(t.Rows))
+	if column < t.Labels || !t.Right[column] {
+		return pads
+	}
+	tails := map[int]string{}
+	for row, cell := range t.typeset(column)[1:] {
+		if match := afterUnits.FindStringSubmatch(cell); match != nil {
+			tails[row] = digit.ReplaceAllString(match[1], "0")
+		} else if strings.ContainsAny(cell, "×\n") { // such a cell cannot line up with the others
+			return pads
+		}
+	}
+	widest := ""
+	for row := range t.Rows {
+		widest += without(tails[row], widest)
+	}
+	for row, tail := range tails {
+		pads[row] = without(widest, tail)
+	}
+	return pads
+}
+
+var digit = lazyregexp.New(`\d`)
+
+// without removes from a text one occurrence of each character of another.
+func without(text, characters string) string {
+	for _, r := range characters {
+		text = strings.Replace(text, string(r), "", 1)
+	}
+	return text
+}
+
 // commentWidth is the width to which comments are wrapped.
 const commentWidth = 120
 

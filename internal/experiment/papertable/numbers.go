@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/internal/arith"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/ratetext"
 )
@@ -232,7 +233,12 @@ func fixed(x float64, decimals int) string {
 	if needed := rowinfo.NinesDigits(x); needed > 0 {
 		decimals = max(decimals, needed-1-exponent(x))
 	}
-	digits := strconv.FormatFloat(math.Abs(x), 'f', max(decimals, 0), 64)
+	// 0.0935 is slightly less in binary. The next larger number rounds as the decimal one does, away from zero.
+	size := math.Abs(x)
+	if digitsIn(x)-1-exponent(x) == max(decimals, 0)+1 {
+		size = math.Nextafter(arith.Round(size, 14), math.Inf(1))
+	}
+	digits := strconv.FormatFloat(size, 'f', max(decimals, 0), 64)
 	whole, fraction, _ := strings.Cut(digits, ".")
 	n, _ := strconv.ParseInt(whole, 10, 64) // scaled keeps it below 1e15
 	text := strings.TrimSuffix(frame.Grouped(n)+"."+fraction, ".")

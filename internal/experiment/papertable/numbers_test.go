@@ -24,9 +24,9 @@ func TestIntervals(t *testing.T) {
 		{estimate{2.5e-7, 1.1e-7, 3.9e-7}, "2.5 [1.1, 3.9] × 10⁻⁷", "(2.5 ± 1.4) × 10⁻⁷"},
 		{estimate{2.8e-10, 0, 0.006}, "2.8 × 10⁻¹⁰ [0, 0.0060]", ""},
 		{estimate{1e-18, 2e-19, 3e-9}, "1 × 10⁻¹⁸ [2 × 10⁻¹⁹, 3 × 10⁻⁹]", ""},
-		{estimate{1, 0.01, 2.05}, "1.0 [0.01, 2.0]", ""}, // 1 ± 1.05 would include zero
+		{estimate{1, 0.01, 2.05}, "1.0 [0.01, 2.1]", ""}, // 1 ± 1.05 would include zero
 		{estimate{1e-18, -0.01, 0.02}, "0 [-0.010, 0.020]", ""},
-		{estimate{5.25, 1.5, math.Inf(1)}, "5.2 [1.5, ∞]", ""},
+		{estimate{5.25, 1.5, math.Inf(1)}, "5.3 [1.5, ∞]", ""},
 	} {
 		n := notationOf([]float64{c.e.size()})
 		if got := c.e.inBrackets(n, uneven); got != c.brackets {

@@ -169,7 +169,7 @@ func (b *colorBar) width(height vg.Length) vg.Length {
 }
 
 func (b *colorBar) label(height vg.Length) string {
-	return twoLines(b.p.TextStyle(b.p.LabelSize, b.p.Ink), b.Label, max(height, 8*b.p.LabelSize))
+	return WrapName(b.p, b.p.TextStyle(b.p.LabelSize, b.p.Ink), b.Label, max(height, 8*b.p.LabelSize))
 }
 
 // draw draws the bar to the right of an area, over its whole height.

@@ -24,6 +24,10 @@ type Facets struct {
 	// Columns and Rows are the headings of the grid. Without Rows, the panels wrap to as many rows as the width needs,
 	// and each has its own heading.
 	Columns, Rows []string
+	// Keys identifies the values of each panel, however the headings write them. It has "" for a panel without rows.
+	Keys []string
+	// Letters has a label such as (a) for each panel, or is nil.
+	Letters []string
 	// ColumnsInWords and RowsInWords say that the headings begin with the name of a quantity, and not with the user's
 	// text. They get a capital letter if the x label has one.
 	ColumnsInWords, RowsInWords bool
@@ -144,7 +148,7 @@ func (g *facetGrid) layOut(area vg.Rectangle) facetLayout {
 		if g.Facets.Names != nil { // each panel has its own y tick labels
 			gap.X += axes.inset.X
 		}
-		if g.Facets.Rows == nil { // each panel has its own heading
+		if g.Facets.Rows == nil || g.Facets.Letters != nil { // each panel has its own heading
 			gap.Y += above
 		}
 		l.all = canvas.Rect(
@@ -211,8 +215,10 @@ func (g *facetGrid) fitLabels(l *facetLayout) {
 	l.yLabel = wrapLabel(p, g.Y.Label, max(l.all.Size().Y, 6*p.LabelSize))
 	style := p.TextStyle(g.small.LabelSize, p.Ink)
 	l.headings = make([]string, len(g.plots))
+	copy(l.headings, g.Facets.Letters)
 	for i, heading := range g.Facets.Columns {
-		l.headings[i] = twoLines(style, g.cased(heading, g.Facets.ColumnsInWords), cell.X)
+		heading = strings.TrimSpace(l.headings[i] + " " + g.cased(heading, g.Facets.ColumnsInWords))
+		l.headings[i] = WrapName(p, style, heading, cell.X)
 	}
 	// A slightly smaller font is better than a second line, which would take width from every panel.
 	l.rowStyle = style
@@ -224,9 +230,9 @@ func (g *facetGrid) fitLabels(l *facetLayout) {
 	bare := g.tight && g.Facets.RowName != "" && slices.ContainsFunc(g.Facets.Rows, tooLong)
 	l.rowHeadings = sliceutil.Map(g.Facets.Rows, func(heading string) string {
 		if bare {
-			return twoLines(l.rowStyle, strings.TrimPrefix(heading, g.Facets.RowName+" "), cell.Y)
+			return WrapName(p, l.rowStyle, strings.TrimPrefix(heading, g.Facets.RowName+" "), cell.Y)
 		}
-		return twoLines(l.rowStyle, g.cased(heading, g.Facets.RowsInWords), cell.Y)
+		return WrapName(p, l.rowStyle, g.cased(heading, g.Facets.RowsInWords), cell.Y)
 	})
 }
 
@@ -302,6 +308,7 @@ func (c *Chart) facetsHeight(p *canvas.Renderer, width vg.Length) vg.Length {
 			cells := max(g.weights()[row], vg.Length(g.plots[row*g.columns].chart.Y.cellCount()))
 			natural = max(cells*c.RowHeight(g.small, 1.2*cell.X), 4*p.LabelSize)
 		}
+		natural = max(natural, g.plots[row*g.columns].namesHeight())
 		for _, heading := range c.Facets.Rows { // so that it fits on one line, unless it is very long
 			natural = max(natural, min(p.TextStyle(p.NoteSize, p.Ink).Width(heading)+p.Line, 11*p.LabelSize))
 		}
