@@ -138,41 +138,37 @@ func startWithToolchain(t *testing.T, toolchain string) *session {
 	return startKernel(t, home, "fence")
 }
 
-// newestGo returns the newest release or release candidate of Go, such as go1.28rc1.
-func newestGo(t *testing.T) string {
-	list := exec.Command("go", "list", "-m", "-versions", "-f", "{{range .Versions}}go{{.}} {{end}}", "go")
-	list.Dir, list.Stderr = t.TempDir(), os.Stderr
-	output, err := list.Output()
-	if err != nil || len(strings.Fields(string(output))) == 0 {
-		t.Fatalf("cannot list the releases of Go: %v", err)
+// newerGo returns the release of Go that is tested beside the one in go.mod.
+func newerGo(t *testing.T) string {
+	name, err := os.ReadFile(checkout + "/scripts/newer-go.txt")
+	if err != nil {
+		t.Fatal(err)
 	}
-	newest := slices.MaxFunc(strings.Fields(string(output)), version.Compare)
-	t.Log("the newest Go is", newest)
-	return newest
+	return strings.TrimSpace(string(name))
 }
 
-func TestLongTheShortcutWorksWithTheNewestGo(t *testing.T) {
-	newest := newestGo(t)
-	s := startWithToolchain(t, newest)
-	s.run(cellCase{code: "runtime.Version()", shows: newest})
+func TestLongTheShortcutWorksWithTheNewerGo(t *testing.T) {
+	newer := newerGo(t)
+	s := startWithToolchain(t, newer)
+	s.run(cellCase{code: "runtime.Version()", shows: newer})
 	s.takesTheShortcut()
 	unit := exec.Command("go", "test", "-vet=off", "-count=1", checkout+"/cmd/fence-kernel/internal/shortcut")
 	unit.Env = append(os.Environ(), "FENCE_SLOW=1")
 	if said, err := unit.CombinedOutput(); err != nil {
-		t.Errorf("with %s: %v\n%s", newest, err, said)
+		t.Errorf("with %s: %v\n%s", newer, err, said)
 	}
 }
 
-// The checkout's kernel is given the newest Go, which matters unless it is only a minor revision.
+// The checkout's kernel is given the newer Go, which matters unless it is only a minor revision.
 func TestLongAnUpgradeOfGoIsExplained(t *testing.T) {
 	var spec map[string]any
 	text, err := os.ReadFile(checkoutKernel + "/kernels/fence/kernel.json")
 	if err := cmp.Or(err, json.Unmarshal(text, &spec)); err != nil {
 		t.Fatal(err)
 	}
-	newest := newestGo(t)
+	newer := newerGo(t)
 	env := exec.Command("go", "env", "GOROOT")
-	env.Env = append(os.Environ(), "GOTOOLCHAIN="+newest)
+	env.Env = append(os.Environ(), "GOTOOLCHAIN="+newer)
 	root, err := env.Output()
 	argv := spec["argv"].([]any)
 	argv[slices.Index(argv, "-go")+1] = filepath.Join(strings.TrimSpace(string(root)), "bin")
@@ -181,8 +177,8 @@ func TestLongAnUpgradeOfGoIsExplained(t *testing.T) {
 	if err := cmp.Or(err, os.CopyFS(home, fstest.MapFS{"kernels/fence/kernel.json": {Data: text}})); err != nil {
 		t.Fatal(err)
 	}
-	want := cellCase{code: "1 + 1", fails: true, shows: "Go is now " + newest + "; run fence lab again"}
-	if version.Lang(newest) == version.Lang(runtime.Version()) {
+	want := cellCase{code: "1 + 1", fails: true, shows: "Go is now " + newer + "; run fence lab again"}
+	if version.Lang(newer) == version.Lang(runtime.Version()) {
 		want = cellCase{code: "1 + 1", shows: "2"}
 	}
 	startKernel(t, home, "fence").run(want)
@@ -190,11 +186,11 @@ func TestLongAnUpgradeOfGoIsExplained(t *testing.T) {
 
 // Go 1.27 has generic methods.
 func TestLongAGenericMethodBesideAStatement(t *testing.T) {
-	s := startWithToolchain(t, "go1.27.1")
+	s := startWithToolchain(t, newerGo(t))
 	folder := s.kernelFolder()
 	s.run([]cellCase{
 		{code: "type box struct{ n int }\nfunc (b box) Map[T any](f func(int) T) T { return f(b.n) }\n" +
-			"box{7}.Map(strconv.Itoa) + runtime.Version()", shows: "7go1.27.1"},
+			"box{7}.Map(strconv.Itoa) + runtime.Version()", shows: "7" + newerGo(t)},
 		{code: "b := box{8}"},
 		{code: "b.Map(func(n int) float64 { return float64(n) / 16 })", shows: "0.5"},
 	}...)
