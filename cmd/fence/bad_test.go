@@ -253,6 +253,10 @@ func TestBadInput(t *testing.T) {
 		{"report -o empty.csv/sub", "not a directory"},
 		// Flags and commands.
 		{"comapre", `unknown command "comapre"; did you mean "compare"`},
+		{"--trials 10 compar", `unknown command "compar"; did you mean "compare"`},
+		{"--rmw --lease=5s -o x.csv compar", `unknown command "compar"; did you mean "compare"`},
+		{"--seed 3 snapshot solv", `unknown command "solv"; did you mean "solve"`},
+		{"--trials 10", "--trials is a flag of fence compare"},
 		{"help comapre", `unknown command "comapre"; did you mean "compare"`},
 		{"help compare nonsense", `fence compare has no command "nonsense"`},
 		{"zzzzzz", `unknown command "zzzzzz"; fence -h`},

@@ -25,7 +25,10 @@ func Prepare(root *cobra.Command, args []string, stdout, stderr io.Writer) {
 	root.SetArgs(append([]string{}, args...)) // nil would mean the arguments of the process
 	root.SetOut(stdout)
 	root.SetErr(stderr)
-	root.SetFlagErrorFunc(flagError)
+	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
+		// The flag may be right for the command that was meant.
+		return cmp.Or(mistypedCommand(root, args), flagError(cmd, err))
+	})
 	refuseOneDash(root, args)
 	widenDurations(root)
 	root.SetUsageFunc(usage)
@@ -65,11 +68,33 @@ func usage(c *cobra.Command) error {
 	return err
 }
 
+// mistypedCommand returns the error for a word that takes the place of a command and is none, or nil.
+func mistypedCommand(root *cobra.Command, args []string) error {
+	takesValue := map[string]bool{} // by the flag with its dashes
+	for pending := []*cobra.Command{root}; len(pending) > 0; pending = append(pending[1:], pending[0].Commands()...) {
+		pending[0].Flags().VisitAll(func(f *pflag.Flag) {
+			takesValue["--"+f.Name], takesValue["-"+f.Shorthand] = f.NoOptDefVal == "", f.NoOptDefVal == ""
+		})
+	}
+	var words []string
+	for i := 0; i < len(args); i++ {
+		takes, isKnown := takesValue[args[i]]
+		switch {
+		case !strings.HasPrefix(args[i], "-"):
+			words = append(words, args[i])
+		case takes || !isKnown && !strings.Contains(args[i], "="):
+			i++
+		}
+	}
+	cmd, rest, _ := root.Find(words) // ValidateArgs returns the error
+	if !cmd.HasSubCommands() || len(rest) == 0 {
+		return nil
+	}
+	return cmd.ValidateArgs(rest)
+}
+
 // flagError rewrites the errors of package pflag that would not tell a user what to do.
 func flagError(cmd *cobra.Command, err error) error {
-	if args := cmd.Flags().Args(); cmd.HasSubCommands() && len(args) > 0 {
-		return cmp.Or(cmd.ValidateArgs(args), err) // the flag may be right for the command that was meant
-	}
 	if missing, ok := errors.AsType[*pflag.ValueRequiredError](err); ok {
 		return missingValue(cmd, missing.GetFlag())
 	}

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"io"
 	"os"
 	"runtime"
@@ -15,6 +16,9 @@ const (
 	Widest    = 10_000
 )
 
+// unreportedWidth is the width of a terminal that reports none, as under the command script.
+const unreportedWidth = 80
+
 // IsTerminal reports whether what is written to w is seen on a terminal.
 func IsTerminal(w io.Writer) bool {
 	f, ok := w.(*os.File)
@@ -25,7 +29,7 @@ func IsTerminal(w io.Writer) bool {
 func Columns(w io.Writer, otherwise int) int {
 	if f, ok := w.(*os.File); ok && IsTerminal(f) {
 		if width, _, err := term.GetSize(int(f.Fd())); err == nil {
-			return min(max(width, Narrowest), Widest)
+			return min(max(cmp.Or(width, unreportedWidth), Narrowest), Widest)
 		}
 	}
 	return otherwise

@@ -76,7 +76,10 @@ func (t Text) words() []Text {
 
 // hang wraps the text beside a prefix. A word that is longer than a line is broken.
 func (t Text) hang(prefix Text, width int) (lines []Text) {
-	prefix = prefix.cut(max(1, width-leastWrapped))
+	if indent := (Text{spaces(4)}); prefix.width() > max(indent.width(), width-leastWrapped) {
+		lines = prefix.hang(nil, width) // the text goes below a prefix that would leave it no room
+		prefix = indent
+	}
 	room := max(2, width-prefix.width())
 	var line Text
 	flush := func() {
