@@ -147,6 +147,11 @@ func TestTheRelay(t *testing.T) {
 		}
 		return frames
 	}
+	heartbeat := zmq4.NewReq(context.Background())
+	must(0, heartbeat.Dial(outer.address(outer.Heartbeat)))
+	must(0, heartbeat.Send(zmq4.NewMsgString("ping")))
+	receives(heartbeat, "ping")
+
 	asked := inner.read(must(gonb.Recv()).Frames)
 	must(0, gonb.Send(inner.reply(asked, map[string]string{"implementation": "gonb"})))
 	gonbOutput := zmq4.NewPub(context.Background())

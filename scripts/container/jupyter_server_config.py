@@ -7,6 +7,7 @@ c.ServerApp.port = 8888
 c.ServerApp.port_retries = 0  # another port would not be the published one
 c.ServerApp.open_browser = False
 c.ServerApp.root_dir = "/fence"  # notebooks link to the manual and the data
+c.KernelManager.transport = "ipc"  # the token does not protect the TCP ports of a kernel
 c.ContentsManager.hide_globs = ["*.go", "run", "__pycache__"]  # so that notebooks/ lists only notebooks
 c.LabApp.default_url = "/lab/tree/notebooks/00-contents.ipynb"
 c.LabApp.extension_manager = "readonly"

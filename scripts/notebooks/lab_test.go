@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"syscall"
 	"testing"
@@ -67,6 +68,7 @@ func TestBrowserLab(t *testing.T) {
 					t.Errorf("%s: got %d, want %d", address, r.StatusCode, want)
 				}
 			}
+			checkKernelSockets(t, cmd.Process.Pid, server+"/api/kernels?"+printed.RawQuery)
 			_ = cmd.Process.Signal(os.Interrupt)
 			if left := leftOf(cmd.Process.Pid); len(left) > 0 {
 				said, _ = os.ReadFile(log.Name())
@@ -74,4 +76,62 @@ func TestBrowserLab(t *testing.T) {
 			}
 		})
 	}
+}
+
+// checkKernelSockets starts a kernel, and checks that it listens only on Unix sockets in private folders.
+func checkKernelSockets(t *testing.T, server int, kernelsURL string) {
+	r, err := http.Post(kernelsURL, "application/json", strings.NewReader(`{"name": "fence"}`))
+	if err != nil || r.StatusCode != http.StatusCreated {
+		t.Fatalf("no kernel starts: %v, %v", r, err)
+	}
+	r.Body.Close()
+	// The relay and GoNB have five sockets each, and the programs of cells connect to one more.
+	var tcp, unix []string
+	eventually(func() bool {
+		tcp, unix = listenersBelow(server)
+		return len(tcp)+len(unix) >= 11
+	})
+	if len(tcp) > 0 || len(unix) != 11 {
+		t.Errorf("the kernel listens on TCP at %q, and on %q", tcp, unix)
+	}
+	for _, path := range unix {
+		if folder, err := os.Stat(filepath.Dir(path)); err != nil || folder.Mode().Perm() != 0o700 {
+			t.Errorf("%s is not in a private folder (%v)", path, err)
+		}
+	}
+}
+
+// listenersBelow returns the addresses on which the descendants of a process listen. See proc(5) for the tables.
+func listenersBelow(pid int) (tcp, unix []string) {
+	owned := map[string]bool{}
+	for _, process := range descendantsOf(strconv.Itoa(pid)) {
+		files, _ := filepath.Glob("/proc/" + process + "/fd/*")
+		for _, file := range files {
+			target, _ := os.Readlink(file)
+			owned[target] = true
+		}
+	}
+	for _, table := range []string{"tcp", "tcp6", "unix"} {
+		text, _ := os.ReadFile("/proc/net/" + table) // there may be no IPv6
+		for line := range strings.Lines(string(text)) {
+			switch f := strings.Fields(line); {
+			case table == "unix" && len(f) > 7 && f[3] == "00010000" && owned["socket:["+f[6]+"]"]:
+				unix = append(unix, strings.Join(f[7:], " "))
+			case table != "unix" && f[3] == "0A" && owned["socket:["+f[9]+"]"]:
+				tcp = append(tcp, f[1])
+			}
+		}
+	}
+	return tcp, unix
+}
+
+func descendantsOf(pid string) (all []string) {
+	statuses, _ := filepath.Glob("/proc/[0-9]*/status")
+	for _, path := range statuses {
+		if status, _ := os.ReadFile(path); strings.Contains(string(status), "\nPPid:\t"+pid+"\n") {
+			child := filepath.Base(filepath.Dir(path))
+			all = append(append(all, child), descendantsOf(child)...)
+		}
+	}
+	return all
 }

@@ -65,7 +65,7 @@ func newServer(t *testing.T, f front, base string) *server {
 	port := freePort(t)
 	s.url = "http://127.0.0.1:" + port + base
 	args := []string{"--allow-root", "--ip=127.0.0.1", "--port-retries=0", "--notebook-dir=" + s.dir,
-		"--NotebookApp.base_url=" + base, "--ServerApp.base_url=" + base}
+		"--NotebookApp.base_url=" + base, "--ServerApp.base_url=" + base, "--KernelManager.transport=ipc"}
 	status := "api/status"
 	if f.name == voila.name {
 		args = []string{s.dir, "--Voila.ip=127.0.0.1", "--base_url=" + base, "--token=" + token}
@@ -73,9 +73,15 @@ func newServer(t *testing.T, f front, base string) *server {
 	}
 	cmd := exec.Command(f.path(t), slices.Concat(args, f.options, []string{"--no-browser", "--port=" + port})...)
 	cmd.Env = append(os.Environ(), "JUPYTER_PATH="+filepath.Join(root, ".jupyter"), "JUPYTER_TOKEN="+token)
-	for _, own := range []string{"JUPYTER_CONFIG_DIR", "JUPYTER_DATA_DIR", "JUPYTER_RUNTIME_DIR", "IPYTHONDIR"} {
+	for _, own := range []string{"JUPYTER_CONFIG_DIR", "JUPYTER_DATA_DIR", "IPYTHONDIR"} {
 		cmd.Env = append(cmd.Env, own+"="+filepath.Join(home, strings.ToLower(own)))
 	}
+	sockets, err := os.MkdirTemp("/tmp", "fence-test") // the path of t.TempDir is too long for them
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { os.RemoveAll(sockets) })
+	cmd.Env = append(cmd.Env, "JUPYTER_RUNTIME_DIR="+sockets)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	log := &strings.Builder{}
 	cmd.Stdout, cmd.Stderr = log, log

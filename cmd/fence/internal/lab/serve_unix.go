@@ -53,11 +53,15 @@ func (l *lab) serve(jupyter string, p place) error {
 			return err
 		}
 	}
+	runtimeDir, err := runtimeFolder(l.home)
+	if err != nil {
+		return err
+	}
 	token := cmp.Or(os.Getenv("JUPYTER_TOKEN"), rand.Text())
 	paths := slices.DeleteFunc([]string{l.home, os.Getenv("JUPYTER_PATH")}, func(p string) bool { return p == "" })
 	for name, value := range map[string]string{"JUPYTER_TOKEN": token, "JUPYTER_PATH": strings.Join(paths, ":"),
 		"JUPYTER_CONFIG_DIR": filepath.Join(l.home, "config"), "JUPYTER_DATA_DIR": filepath.Join(l.home, "data"),
-		"JUPYTER_RUNTIME_DIR": filepath.Join(l.home, "runtime"), "IPYTHONDIR": filepath.Join(l.home, "ipython")} {
+		"JUPYTER_RUNTIME_DIR": runtimeDir, "IPYTHONDIR": filepath.Join(l.home, "ipython")} {
 		os.Setenv(name, value)
 	}
 	if p.checkout != "" {
@@ -73,6 +77,8 @@ func (l *lab) serve(jupyter string, p place) error {
 // arguments returns Jupyter's command line. With -y the first Ctrl-C ends it and its kernels.
 func arguments(jupyter string, p place, port int) []string {
 	args := []string{jupyter, "--ip=" + loopback, "--port=" + strconv.Itoa(port), "--port-retries=0", "-y", "--notebook-dir=" + p.root}
+	// Any user of the machine could read a kernel's TCP ports, which the token does not protect.
+	args = append(args, "--KernelManager.transport=ipc")
 	if os.Getuid() == 0 {
 		args = append(args, "--allow-root")
 	}
