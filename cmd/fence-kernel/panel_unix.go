@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/internal/display"
 	"fence/internal/notebook/cellserver"
 )
 
@@ -26,7 +27,8 @@ const endedNote = "These controls have ended. Run the cell again."
 const viewHTML = `<div class="fence-view jp-RenderedHTMLCommon" style="line-height:normal">
 <style onload="for (const s of this.parentNode.querySelectorAll('script'))
 s.replaceWith(document.createRange().createContextualFragment(s.outerHTML))">
-.%s { display: none } .fence-view img { max-width: 100%%; height: auto }</style>%s</div>`
+.%s { display: none } .fence-view img { max-width: 100%%; height: auto }
+.fence-view.jp-RenderedHTMLCommon table { margin-left: 0 }</style>%s</div>`
 
 // panel holds the widgets of one call of nb.Tweak. The queue's mutex guards it: the caller of every method but
 // draw holds q.mu.
@@ -67,6 +69,9 @@ func (p *panel) build(cause message) *widget {
 	for _, c := range p.Controls {
 		kind, style, state := modelOf(c)
 		state["description"] = c.Label
+		if display.HasMathDelimiter(c.Label) {
+			state["description"], state["description_allow_html"] = labelWithoutMath(c.Label), true
+		}
 		state["layout"] = layout
 		state["style"] = p.open(cause, style, object{"description_width": "initial", // or long labels are cut off
 			"_view_name": "StyleView", "_view_module": baseModule})
@@ -88,9 +93,19 @@ func (p *panel) build(cause message) *widget {
 		shown = p.buttons
 	}
 	p.toolbar = p.open(cause, "HBox", object{"children": shown})
-	p.note = p.open(cause, "HTML", object{"value": ""})
+	// The note's line is reserved, so that a note does not push the drawing down.
+	noteLayout := p.open(cause, "Layout", object{"min_height": "var(--jp-widgets-inline-height, 28px)",
+		"_model_module": baseModule, "_view_module": baseModule})
+	p.note = p.open(cause, "HTML", object{"value": "", "layout": noteLayout})
 	p.view = p.open(cause, "HTML", object{"value": ""})
 	return p.open(cause, "VBox", object{"children": slices.Concat(p.inputs, []*widget{p.toolbar, p.note, p.view})})
+}
+
+// labelWithoutMath returns a label as HTML that is not typeset. The widgets' sanitizer would escape the text between
+// two literal delimiters again, so these become character references.
+func labelWithoutMath(label string) string {
+	text := strings.NewReplacer("$", "&#36;", `\`, "&#92;").Replace(html.EscapeString(label))
+	return `<span class="` + display.NoMathJax + `">` + text + "</span>"
 }
 
 // modelOf returns the kinds of a control's widget and of its style, and the widget's initial state.

@@ -28,6 +28,7 @@ func evaluate(draw func(Values) []any, v Values) (values []any, err error) {
 	drawing.Store(true)
 	defer drawing.Store(false)
 	defer func() {
+		values = withWarnings(values)
 		switch r := recover().(type) {
 		case nil:
 		case failure:
@@ -36,7 +37,7 @@ func evaluate(draw func(Values) []any, v Values) (values []any, err error) {
 			panic(r)
 		}
 	}()
-	return draw(v), nil
+	return withRemarks(draw(v)), nil
 }
 
 // firstDrawing returns the values of the first drawing, whose failure is the cell's.
@@ -60,11 +61,7 @@ func bundlesOf(values []any, scale int) ([]bundle, error) {
 					errs[i] = fmt.Errorf("nb: show: %T: panic: %v", v, r)
 				}
 			}()
-			if b, ok := v.(bundle); ok {
-				bundles[i] = b
-			} else {
-				bundles[i], errs[i] = bundleOf(v, scale)
-			}
+			bundles[i], errs[i] = bundleOf(v, scale)
 		})
 	}
 	all.Wait()

@@ -81,3 +81,9 @@ func hasText(t reflect.Type) bool {
 	return t.Implements(reflect.TypeFor[error]()) || t.Implements(reflect.TypeFor[fmt.Stringer]()) ||
 		t.Implements(reflect.TypeFor[fmt.Formatter]())
 }
+
+// isOurs reports whether the type of a value belongs to this module.
+func isOurs(v any) bool {
+	module := strings.TrimSuffix(reflect.TypeFor[bundle]().PkgPath(), "fencekit/nb")
+	return strings.HasPrefix(reflect.Indirect(reflect.ValueOf(v)).Type().PkgPath(), module)
+}

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"time"
 
+	"fence/internal/notebook/cellserver"
+
 	"github.com/janpfeifer/gonb/gonbui"
 	"github.com/janpfeifer/gonb/gonbui/protocol"
 )
@@ -27,7 +29,7 @@ import (
 // and [Must] only from the goroutine that runs draw, not from goroutines that it starts.
 //
 // Interact draws only once, with the initial values, if the page does not respond or there is no notebook server, as in
-// an export or outside a notebook. Invalid controls stop the cell.
+// VS Code, Voilà, an export or outside a notebook. Invalid controls stop the cell.
 //
 // Most notebooks should use [Tweak], which does not block the cells below it.
 func Interact(draw func(Values) []any, controls ...Control) Values {
@@ -35,8 +37,11 @@ func Interact(draw func(Values) []any, controls ...Control) Values {
 	flush()
 	s, v := &stage{draw: draw}, initialValues(controls)
 	values := firstDrawing(evaluate(draw, v)) // before the controls, so that a cell that fails leaves none
-	if len(controls) == 0 || !Live() || Context().Err() != nil {
+	if len(controls) == 0 || !Live() || cellserver.WantsWidgets() || Context().Err() != nil {
 		Check(s.show(values, resting))
+		if len(controls) > 0 && cellserver.WantsWidgets() && Context().Err() == nil {
+			Check(out.display(smallPrint(v.label()+" "+useTweak), ""))
+		}
 		out.sync()
 		return v
 	}
@@ -56,6 +61,9 @@ func Interact(draw func(Values) []any, controls ...Control) Values {
 	s.settle()
 	return v
 }
+
+// useTweak is the note for the front ends in which only standard widgets can reach the kernel.
+const useTweak = "The controls of nb.Interact do not work in VS Code or Voilà; use nb.Tweak."
 
 // Live reports whether the cell runs in a kernel that belongs to a notebook server, so that a reader may have the page
 // open.

@@ -9,6 +9,7 @@ import (
 	"github.com/janpfeifer/gonb/gonbui/protocol"
 
 	"fence/fencekit/outfile"
+	"fence/internal/display"
 	"fence/internal/notebook/cellhooks"
 )
 
@@ -44,6 +45,9 @@ func (kernel) display(b bundle, id string) error {
 	data := make(map[protocol.MIMEType]any, len(b.data))
 	for mime, content := range b.data {
 		data[protocol.MIMEType(mime)] = content
+	}
+	if page, ok := b.data[htmlText].(string); ok && !b.foreign && display.HasMathDelimiter(page) {
+		data[htmlText] = `<div class="` + display.NoMathJax + `">` + page + "</div>"
 	}
 	gonbui.SendData(&protocol.DisplayData{Data: data, Metadata: b.meta, DisplayID: id})
 	return gonbui.Error()

@@ -59,7 +59,7 @@ const (
 // prints the file name. Plain text is printed directly.
 func Show(values ...any) {
 	flush()
-	for _, v := range values {
+	for _, v := range withRemarks(values) {
 		b, err := bundleOf(v, resting)
 		Check(err)
 		b.source = v
@@ -81,8 +81,9 @@ type bundle struct {
 	data map[string]any // text as string, an image as []byte
 	meta map[string]any // by MIME type, and fence for what is ours
 
-	spoken bool // there is a text alone, which needs no file
-	source any  // the argument of Show, for the Export button
+	spoken  bool // there is a text alone, which needs no file
+	source  any  // the argument of Show, for the Export button
+	foreign bool // the HTML comes from a user's type, and may have formulas
 }
 
 // textBundle is an output of which there is text alone.
@@ -100,7 +101,10 @@ const (
 
 // bundleOf makes the output of a value, a picture with so many pixels to one of the page.
 func bundleOf(v any, scale int) (bundle, error) {
-	if r := reflect.ValueOf(v); r.Kind() == reflect.Pointer && r.IsNil() {
+	if b, ok := v.(bundle); ok {
+		return b, nil
+	}
+	if isNilPointer(v) {
 		return textBundle(fmt.Sprintf("nil (%T)", v)), nil
 	}
 	if isGonum(v) {
@@ -179,13 +183,14 @@ func byterBundle(v Byter, scale int) (bundle, error) {
 
 // addPage adds the HTML of a value, and what comes with it.
 func (b *bundle) addPage(v Byter, text, page []byte) error {
-	if r, ok := v.(interface{ Remarks() []string }); ok { // what was assumed when a frame was read
-		for _, remark := range r.Remarks() {
+	if r, ok := v.(remarker); ok {
+		remarks := r.Remarks()
+		for _, remark := range remarks {
 			text = fmt.Appendln(text, remark)
-			// Small italics set a remark apart from the notebook's own text.
-			page = fmt.Appendf(page, "<p><small><i>%s</i></small></p>\n", html.EscapeString(remark))
 		}
+		page = append(page, remarksHTML(remarks)...)
 	}
+	b.foreign = !isOurs(v)
 	b.data[plainText], b.data[htmlText] = string(text), string(page)
 	if t, ok := v.(tabler); ok {
 		return b.addCSV(t)

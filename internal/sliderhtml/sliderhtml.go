@@ -17,6 +17,7 @@ import (
 	"html"
 	"strings"
 
+	"fence/internal/display"
 	"fence/internal/sliceutil"
 )
 
@@ -143,7 +144,7 @@ func (s *Set) Wrap(body string) (string, error) {
 
 // opening begins the result of Wrap. Its classes keep MathJax, which Jupyter runs on every output, from reading dollar
 // signs in labels as formulas.
-const opening = `<div class="swap tex2jax_ignore mathjax_ignore"`
+const opening = `<div class="swap ` + display.NoMathJax + `"`
 
 // IsWrapped reports whether some HTML is the result of [Set.Wrap].
 func IsWrapped(page []byte) bool { return bytes.HasPrefix(page, []byte(opening)) }

@@ -76,6 +76,44 @@ func TestBrowserVoila(t *testing.T) {
 	p.photograph("margin")
 }
 
+const voilaCaveatCell = `
+nb.Tweak(func(in nb.Values) []any {
+	t := study.Sweep("lease=3s,5s", "margin=0s,"+in.Text("m"), "postures=check", "work=1s", "trials=10")
+	return []any{t.Plot("margin", "abort_pct").By("lease"), t.Select("abort_pct").Caption("From $1 to $5")}
+}, nb.Selector("m", "4s", "2s"), nb.CheckBox("$2 & $3", false))`
+
+func TestBrowserVoilaShowsCaveatsAndPlainText(t *testing.T) {
+	t.Parallel()
+	const caveat = "not below the lease"
+	s := newServer(t, voila, "/")
+	s.put(t, "caveats", voilaCaveatCell,
+		`study.Sweep("lease=3s,5s", "margin=0s,1s", "trials=10").Plot("margin", "abort_pct").By("lease")`,
+		`nb.Interact(func(nb.Values) []any { return []any{"drawn"} }, nb.CheckBox("x", false));`)
+	p := s.open(t, "caveats")
+	p.says(1, "equal work")
+	p.says(2, "nb.Tweak")
+	p.says(0, caveat)
+	p.says(0, "From $1 to $5")
+	p.until(`[...area(0).querySelectorAll("label")].some(l => l.innerText.includes("$2 & $3"))`)
+	p.photograph("caveats")
+	p.do(`corner = () => {
+		const table = [...area(0).querySelectorAll("table")].find(t => t.offsetWidth > 0).getBoundingClientRect();
+		return [table.left, pictures(0)[0].getBoundingClientRect().top + scrollY];
+	}, first = corner(), menu = area(0).querySelector("select")`)
+	const choose = `menu.selectedIndex = %d, menu.dispatchEvent(new Event("change", {bubbles: true}))`
+	for range 2 {
+		p.do(choose, 1)
+		p.until(`area(0).innerText.includes("m=2s") && !area(0).innerText.includes(%q)`, caveat)
+		p.do(choose, 0)
+		p.says(0, caveat)
+	}
+	p.until(`Math.abs(corner()[0] - first[0]) < 20`)
+	p.do(`drawn = corner(), button(0, "Export PNG").click()`)
+	p.says(0, "Wrote figures/")
+	p.photograph("caveats-exported")
+	p.until(`corner()[1] === drawn[1] && !document.querySelector("mjx-container")`)
+}
+
 func TestBrowserVoilaWithoutWidgets(t *testing.T) {
 	t.Parallel()
 	plain := voila

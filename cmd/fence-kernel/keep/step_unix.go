@@ -15,6 +15,7 @@ import (
 
 	"fence/cmd/fence-kernel/internal/codec"
 	"fence/cmd/fence-kernel/internal/store"
+	"fence/internal/notebook/cellhooks"
 )
 
 // Statement describes a statement at the top level of the cell.
@@ -162,6 +163,9 @@ func finish(early bool) bool {
 		return storeErr == nil
 	}
 	defer finished.Store(true)
+	for _, text := range cellhooks.TakeWarnings() {
+		Warn(text)
+	}
 	resume, others := pause(endPatience)
 	if !early {
 		defer resume()

@@ -1,0 +1,45 @@
+package cellhooks
+
+import (
+	"slices"
+	"sync"
+)
+
+// A sweep cannot know whether its cell will show the result, and with it the caveats. So its warnings wait until the
+// cell or the drawing ends, and a table or figure that is shown withdraws them.
+
+type warning struct{ sweep, text string }
+
+var (
+	warningsMu sync.Mutex
+	warnings   []warning
+)
+
+// HoldWarning stores a warning about a sweep for [TakeWarnings].
+func HoldWarning(sweep, text string) {
+	warningsMu.Lock()
+	defer warningsMu.Unlock()
+	if !Rebuilding.Load() {
+		warnings = append(warnings, warning{sweep, text})
+	}
+}
+
+// WithdrawWarnings drops the stored warnings about a sweep.
+func WithdrawWarnings(sweep string) {
+	warningsMu.Lock()
+	defer warningsMu.Unlock()
+	warnings = slices.DeleteFunc(warnings, func(w warning) bool { return w.sweep == sweep })
+}
+
+// TakeWarnings returns the distinct stored warnings, and drops them.
+func TakeWarnings() (texts []string) {
+	warningsMu.Lock()
+	defer warningsMu.Unlock()
+	for _, w := range warnings {
+		if !slices.Contains(texts, w.text) {
+			texts = append(texts, w.text)
+		}
+	}
+	warnings = nil
+	return texts
+}
