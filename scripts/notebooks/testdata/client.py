@@ -1,12 +1,13 @@
 """Starts the kernel that its argument names, and sends it one request for each line of JSON on standard input.
 
 For each request it prints a line of JSON with the reply, the text and the HTML of the outputs, and all that the kernel
-has published.
+has published. It answers every prompt with 42.
 """
 import json
 import queue
 import sys
 import tempfile
+import threading
 import uuid
 from typing import Any
 
@@ -31,12 +32,24 @@ def outputs(client: BlockingKernelClient, request_id: str) -> dict[str, Any]:
         html += data.get('text/html', '')
 
 
+def answer_prompts(client: BlockingKernelClient, done: threading.Event) -> None:
+    while not done.is_set():
+        try:
+            client.get_stdin_msg(timeout=0.2)
+        except queue.Empty:
+            continue
+        client.input('42')
+
+
 # A cell shows live controls only if its kernel has an ID, which GoNB reads from the name of this file.
 folder = tempfile.TemporaryDirectory()
 manager = KernelManager(kernel_name=sys.argv[1], connection_file=f'{folder.name}/kernel-{uuid.uuid4()}.json')
 manager.start_kernel(stdout=sys.stderr)
 client = manager.client()
 client.start_channels()
+done = threading.Event()
+prompts = threading.Thread(target=answer_prompts, args=(client, done))
+prompts.start()
 try:
     client.wait_for_ready(timeout=120)
     for line in sys.stdin:
@@ -60,6 +73,8 @@ try:
             answer = {'Kind': 'no reply'}
         print(json.dumps(answer), flush=True)
 finally:
+    done.set()
+    prompts.join()
     client.stop_channels()
     manager.shutdown_kernel()
     folder.cleanup()

@@ -26,6 +26,7 @@ type Package struct {
 	Version uint64            // differs after an edit of the package or of one that it imports
 	Impure  map[string]bool   // by [ownerOf], the declarations that may have a side effect; nil if that is unknown
 	Changes map[string]string // by top-level name, a package variable that using the declaration may change
+	Input   inputUse          // of its files, and of the user's packages that it imports
 }
 
 // read returns the text of the package's Go files by name, and a hash of all its files that ignores comments.
@@ -51,9 +52,13 @@ func (s State) notePackages(env Environment) {
 		p.Version = p.Digest
 		for _, path := range p.Deps {
 			p.Version += s.Packages[path].Version
+			p.Input.merge(s.Packages[path].Input)
 		}
 		if p.Version == s.Packages[p.ImportPath].Version {
 			continue
+		}
+		for _, text := range env.Others {
+			p.Input.add(text, packageName)
 		}
 		if checked, err := check("package "+p.Name, env, false); err == nil && len(checked.errors) == 0 {
 			p.Impure = s.impureDeclarations(checked)
