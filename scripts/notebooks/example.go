@@ -9,7 +9,7 @@ import (
 const Examples = "cmd/fence/internal/lab/examples"
 
 // runAllHint follows the title of an example, whose text refers to outputs that it does not have yet.
-const runAllHint = "> To see the figures and tables, choose **Run All Cells** in the **Run** menu."
+const runAllHint = "> The figures and tables appear once all cells have run. In an editor, choose **Run All**."
 
 // AsExample returns a notebook as fence lab writes it: without outputs, and with the data and the manual in its own folder.
 func (n *Notebook) AsExample() *Notebook {
