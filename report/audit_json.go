@@ -12,6 +12,7 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
+	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
 )
 
@@ -87,7 +88,7 @@ func auditJSON(w *bufio.Writer, stories []*audit.Story, more string) error {
 			return err
 		}
 		row.Timeline, row.Family, row.Story = i+1, audit.FamilyOf(s.Log()), s
-		object, err := json.MarshalIndent(row, "  ", "  ")
+		object, err := jsonio.MarshalIndent(row, "  ", "  ")
 		if err != nil {
 			return err
 		}
@@ -107,7 +108,7 @@ func streamField[Row any](w *bufio.Writer, name string, rows iter.Seq[Row]) erro
 	fmt.Fprintf(w, ",\n    %q: [", name)
 	separator, end := "\n      ", "]"
 	for row := range rows {
-		text, err := json.Marshal(&row)
+		text, err := jsonio.Marshal(&row)
 		if err != nil {
 			return err
 		}
@@ -124,7 +125,7 @@ func newAuditRow(l *trace.Log, r *audit.Report) (auditRow, error) {
 		Unjudged: []unjudgedRow{}, Remarks: []remarkRow{}, Reading: l.Header.Remarks}
 	var counters []string
 	for _, c := range r.Counters {
-		value, err := json.Marshal(c.Float())
+		value, err := jsonio.Marshal(c.Float())
 		if err != nil {
 			return row, err
 		}

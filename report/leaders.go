@@ -3,7 +3,6 @@ package report
 import (
 	"bufio"
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"math"
 	"slices"
@@ -16,6 +15,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/digest"
 	"fence/internal/display"
+	"fence/internal/jsonio"
 	"fence/internal/present/document"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -363,7 +363,7 @@ func (t election) writeJSON(w *bufio.Writer) error {
 	for _, c := range t.Changes {
 		cite(c.Evidence...)
 	}
-	story, err := json.MarshalIndent(struct {
+	story, err := jsonio.MarshalIndent(struct {
 		*leaders.Story
 		Events map[string]lineRow `json:"events"`
 	}{t.Story, cited}, "    ", "  ")

@@ -13,6 +13,7 @@ import (
 	"fence/internal/input/infile"
 	"fence/internal/input/jsonobject"
 	"fence/internal/input/textfile"
+	"fence/internal/jsonio"
 )
 
 // origin is what made a table, as the file beside one has it: the members of a JSON object, in their order, without the
@@ -62,17 +63,14 @@ func originIn(metadata map[string]string) (origin, error) {
 
 // readOrigin reads a JSON object. Of a member that comes twice the last one stands, as where others read JSON.
 func readOrigin(text []byte) (origin, error) {
-	var object json.RawMessage
-	switch err := json.NewDecoder(bytes.NewReader(text)).Decode(&object); {
-	case !bytes.HasPrefix(bytes.TrimSpace(text), []byte("{")):
+	if !bytes.HasPrefix(bytes.TrimSpace(text), []byte("{")) {
 		return nil, errors.New("it is not a JSON object")
-	case err != nil:
-		return nil, err
-	case !json.Valid(text):
-		return nil, errors.New("unexpected data after the JSON object")
+	}
+	if err := jsonio.Check(text); err != nil {
+		return nil, jsonio.WithLine(text, err)
 	}
 	var o origin
-	for key, value := range jsonobject.Members(string(object)) {
+	for key, value := range jsonobject.Members(string(text)) {
 		if key = strings.ToValidUTF8(key, "\ufffd"); key != schemaMember {
 			o = slices.DeleteFunc(o, func(earlier jsonobject.Member) bool { return earlier.Key == key })
 			o = append(o, jsonobject.Member{Key: key, Value: value})
@@ -83,7 +81,7 @@ func readOrigin(text []byte) (origin, error) {
 
 // beside returns the content of the file beside a file: the origin, and the schema behind it.
 func (t table) beside() ([]byte, error) {
-	schema, err := json.Marshal(t.Schema())
+	schema, err := jsonio.Marshal(t.Schema())
 	if err != nil {
 		return nil, err
 	}

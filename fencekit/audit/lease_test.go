@@ -408,7 +408,7 @@ func TestBadHeadersAndOrder(t *testing.T) {
 		want string
 	}{
 		{trace.Log{Header: trace.Header{Family: "txn"}}, `header|family|"txn"`},
-		{trace.Log{Header: trace.Header{Params: json.RawMessage(`[]`)}}, "header|params|json"},
+		{trace.Log{Header: trace.Header{Params: json.RawMessage(`[]`)}}, "header|params|object"},
 		{trace.Log{Header: trace.Header{Params: json.RawMessage(`{"horizon":"soon"}`)}}, `params|horizon|"soon"`},
 		{trace.Log{Events: backwards}, "event #1|0.000001 ms|0.000002 ms"},
 		{trace.Log{Events: misplaced}, "event #0|3"},

@@ -13,6 +13,7 @@ import (
 
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
+	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
 )
 
@@ -226,7 +227,7 @@ func args(e *trace.Event) string {
 		s += fmt.Sprintf(`,"line":%d`, e.Line)
 	}
 	if e.File != "" {
-		name, _ := json.Marshal(e.File) // a string always has a JSON form
+		name, _ := jsonio.Marshal(e.File) // a string always has a JSON form
 		s += `,"file":` + string(name)
 	}
 	if e.Clock != e.At {

@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/input/duration"
 	"fence/internal/input/jsonobject"
+	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
 )
 
@@ -48,10 +49,8 @@ func readChrome(text []byte) (*trace.Log, error) {
 			"Perfetto. Fence reads only those it wrote with -f chrome, and OpenTelemetry, Jaeger or Zipkin spans")
 	}
 	var file chromeFile
-	if err := json.Unmarshal(text, &file); err != nil {
-		if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
-			err = fmt.Errorf("line %d: %w", 1+bytes.Count(text[:syntax.Offset], []byte("\n")), err)
-		}
+	if err := jsonio.Unmarshal(text, &file); err != nil {
+		err = jsonio.WithLine(text, err)
 		return nil, fmt.Errorf("%.200s; expected an unmodified Chrome trace written by fence", err)
 	}
 	h := file.OtherData

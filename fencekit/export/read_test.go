@@ -158,7 +158,7 @@ func TestReadSaysWhatIsOdd(t *testing.T) {
 		{"(?<host>(?=a))(?<clock>.*)\n", "without lookahead"},
 		{`[{"name":"x","ph":"B","ts":1},`, "written by another program"},
 		{`{"traceEvents":[]}`, "written by another program"},
-		{chrome[:len(chrome)/2], "unexpected end of JSON input"},
+		{chrome[:len(chrome)/2], "the JSON ends too early"},
 		{strings.ReplaceAll(chrome, `"seq":3,`, `"seq":4,`), "event #3 is missing"},
 	} {
 		l, err := export.Read([]byte(c[0]))

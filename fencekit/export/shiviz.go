@@ -2,7 +2,6 @@ package export
 
 import (
 	"bufio"
-	"encoding/json"
 	"fmt"
 	"io"
 	"strconv"
@@ -12,6 +11,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
+	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
 )
 
@@ -92,4 +92,4 @@ func appendClock(b []byte, quotedHosts []string, v logical.Sparse) []byte {
 }
 
 // quote returns a string in JSON, in which <, > and & are escaped too.
-func quote(s string) string { return string(frame.Must(json.Marshal(s))) }
+func quote(s string) string { return string(frame.Must(jsonio.Marshal(s))) }

@@ -3,7 +3,6 @@ package frame
 import (
 	"bytes"
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -15,6 +14,7 @@ import (
 	"fence/fencekit/outfile"
 	"fence/internal/input/infile"
 	"fence/internal/input/textfile"
+	"fence/internal/jsonio"
 	"fence/internal/usererr"
 )
 
@@ -159,8 +159,8 @@ func readSidecar(path string) (*Schema, error) {
 		return nil, err
 	}
 	var s sidecar
-	if err := json.Unmarshal(text, &s); err != nil {
-		return nil, err
+	if err := jsonio.Unmarshal(text, &s); err != nil {
+		return nil, jsonio.WithLine(text, err)
 	}
 	return s.Frame, nil
 }
@@ -238,7 +238,7 @@ func (f Frame) fileContent(path string) (content, beside []byte, err error) {
 	if err := f.writeContent(&b, path); err != nil || !readable {
 		return b.Bytes(), nil, err
 	}
-	beside, err = marshal(sidecar{Frame: new(f.Schema())}, "  ")
+	beside, err = jsonio.Encode(sidecar{Frame: new(f.Schema())}, "  ")
 	return b.Bytes(), append(beside, '\n'), err
 }
 

@@ -44,8 +44,7 @@ func TestSchemaRefuses(t *testing.T) {
 			`the kinds are float64, int64, string, bool, duration`},
 		{`{"version":1,"columns":[{"name":"a","kind":"int64"},{"kind":"bool"},{"name":"a","kind":"int64"}]}`,
 			"frame: schema: column 1 has no name\ncolumns 0 and 2 are both named \"a\""},
-		{`{"version":"1","columns":[]}`, "frame: schema: json: cannot unmarshal string into Go struct field " +
-			".version of type int"},
+		{`{"version":"1","columns":[]}`, `frame: schema: version: found "1"; must be a whole number of at most 64 bits`},
 	} {
 		got := before
 		if err := json.Unmarshal([]byte(c.text), &got); err == nil || err.Error() != c.want || !equalSchemas(got, before) {

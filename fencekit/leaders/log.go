@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/digest"
 	"fence/internal/input/timestamp"
+	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
 )
 
@@ -98,7 +99,7 @@ func (r *Reader) log() (*trace.Log, error) {
 			a.Doubts[i].Step = new(d.StepAt.Sub(origin))
 		}
 	}
-	l.Header.Extra, _ = json.Marshal(extra{a})
+	l.Header.Extra, _ = jsonio.Marshal(extra{a})
 	if matched < r.lines {
 		r.remark("%s of %s are about leases"+digest.OthersSkipped,
 			frame.Grouped(int64(matched)), frame.Counted(r.lines, "line"))

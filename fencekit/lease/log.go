@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit/clock"
 	"fence/fencekit/trace"
+	"fence/internal/jsonio"
 )
 
 // ClientName returns the name of a client in logs. Client 0 is "C1".
@@ -54,7 +55,7 @@ func (parts Parts) Log(s *Schedule, posture Posture, each Observer) (*trace.Log,
 // log returns the events of the run.
 func (run *record) log() (*trace.Log, error) {
 	s := run.t.Schedule
-	params, err := json.Marshal(s.Params)
+	params, err := jsonio.Marshal(s.Params)
 	if err != nil {
 		return nil, pkg.Errorf("log: %w", err)
 	}

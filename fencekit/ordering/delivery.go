@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"fence/internal/input/textfile"
+	"fence/internal/jsonio"
 )
 
 // Delivery is a change as a broker delivers it, perhaps late and more than once.
@@ -59,7 +60,7 @@ func readDelivery(line []byte) (Delivery, error) {
 		Delivery
 		Payload json.RawMessage `json:"payload"`
 	}
-	if err := json.Unmarshal(line, &d); err != nil {
+	if err := jsonio.Unmarshal(line, &d); err != nil {
 		return Delivery{}, fmt.Errorf("must be a JSON object with id, entity, version and payload: %w", err)
 	}
 	var payload bytes.Buffer

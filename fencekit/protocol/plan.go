@@ -1,10 +1,9 @@
 package protocol
 
 import (
-	"encoding/json"
-
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/jsonio"
 )
 
 // A plan holds the part of a run's config that does not depend on the seed, so that a sweep computes it once per row.
@@ -27,7 +26,7 @@ func (f *Family) newPlan(algorithm string, s Setting) (*plan, error) {
 		return nil, err
 	}
 	set := headerKnobs(x.knobs, s.Knobs)
-	params, _ := json.Marshal(stored{Algorithm: a.Name, N: s.N, Set: set}) // texts and a number cannot fail
+	params, _ := jsonio.Marshal(stored{Algorithm: a.Name, N: s.N, Set: set}) // texts and a number cannot fail
 	header := trace.Header{Family: f.LogName(), Params: params}
 	return &plan{family: f, algorithm: a, setting: s, expressions: x, header: header}, nil
 }

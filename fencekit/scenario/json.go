@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 	"fence/internal/input/textfile"
+	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
 )
 
@@ -48,7 +49,7 @@ func asJSON(n *yaml.Node) string {
 }
 
 // quoted is a text as JSON, which has a form for every string.
-func quoted(text string) string { return string(frame.Must(json.Marshal(text))) }
+func quoted(text string) string { return string(frame.Must(jsonio.Marshal(text))) }
 
 // FromLog returns the scenario that the header of a log carries, and the name in its errors.
 func FromLog(l *trace.Log, name string) (*Scenario, error) {

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"fence/internal/input/jsonobject"
+	"fence/internal/jsonio"
 	"fence/internal/textutil"
 )
 
@@ -127,10 +128,10 @@ func (x *reader) skip(rest []byte, line int, err error) []byte {
 	}
 	last := line + lineEnds(bytes.TrimRight(rest[:n], space))
 	at, what := last, "is cut off in the middle of a value"
-	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
-		at, what = min(last, line+lineEnds(rest[:syntax.Offset-1])), err.Error()
-	} else if err == errNoDocument {
+	if err == errNoDocument {
 		at, what = line, err.Error()
+	} else if offset, err := jsonio.Next(rest); err != nil && offset < len(rest) {
+		at, what = min(last, line+lineEnds(rest[:offset])), err.Error()
 	}
 	if last == line {
 		x.fail(at, "JSON", "%s, so the line is not read; must be whole JSON", what)

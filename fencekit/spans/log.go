@@ -3,7 +3,6 @@ package spans
 import (
 	"cmp"
 	"container/heap"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 	"fence/internal/input/textfile"
+	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
 )
 
@@ -308,7 +308,7 @@ func (b *builder) header(zero int64) trace.Header {
 			params.Shifts = append(params.Shifts, shifted{s.service, s.host, float64(s.by) / 1e6})
 		}
 	}
-	text := frame.Must(json.Marshal(params)) // they are texts and numbers
+	text := frame.Must(jsonio.Marshal(params)) // they are texts and numbers
 	return trace.Header{Program: trace.Program, Family: Family, Params: text, Remarks: b.oddities()}
 }
 

@@ -16,6 +16,7 @@ import (
 	"fence/internal/input/infile"
 	"fence/internal/input/jsonobject"
 	"fence/internal/input/textfile"
+	"fence/internal/jsonio"
 	"fence/internal/notebook/sweepcache"
 	"fence/internal/sliceutil"
 	"fence/plots"
@@ -189,7 +190,7 @@ func member(key string, value any) jsonobject.Member {
 	if text, ok := value.(string); ok { // json.Marshal would escape < and &
 		return jsonobject.Member{Key: key, Value: jsonobject.Quote(text)}
 	}
-	return jsonobject.Member{Key: key, Value: string(nb.Must(json.Marshal(value)))}
+	return jsonobject.Member{Key: key, Value: string(nb.Must(jsonio.Marshal(value)))}
 }
 
 func originOf(members ...jsonobject.Member) origin {

@@ -1,7 +1,6 @@
 package trace
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -14,6 +13,7 @@ import (
 
 	"fence/internal/input/jsonobject"
 	"fence/internal/input/textfile"
+	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
 )
 
@@ -76,7 +76,7 @@ func headerJSON(h Header, all ...pair) ([]byte, error) {
 		member("actors", "["+strings.Join(sliceutil.Map(h.Actors, jsonobject.Quote), ",")+"]")
 	}
 	if !h.Doubt.equal(Doubt{}) {
-		doubt, _ := json.Marshal(h.Doubt) // numbers and strings always have one
+		doubt, _ := jsonio.Marshal(h.Doubt) // numbers and strings always have one
 		member(doubtKey, string(doubt))
 	}
 	if err := memberObjects(h, member); err != nil {
@@ -144,7 +144,7 @@ func object(text []byte) ([]pair, error) {
 // members is object for a text that is UTF-8. It appends to room, and values share the memory of the text.
 func members(room []pair, text string) ([]pair, error) {
 	if !jsonobject.Valid(text) {
-		return decodeObject([]byte(text))
+		return nil, objectError(text)
 	}
 	for key, value := range jsonobject.Members(text) {
 		room = append(room, pair{Key: key, Value: value})
@@ -152,32 +152,16 @@ func members(room []pair, text string) ([]pair, error) {
 	return distinct(room)
 }
 
-// decodeObject is object by the library's decoder, token by token: it is slower and says what is wrong.
-func decodeObject(text []byte) ([]pair, error) {
-	decoder := json.NewDecoder(bytes.NewReader(text))
-	if t, err := decoder.Token(); err != nil || t != json.Delim('{') {
-		return nil, fmt.Errorf("%q is not a JSON object", textfile.Clip(string(text)))
+// objectError says why a text is not a JSON object.
+func objectError(text string) error {
+	if !strings.HasPrefix(strings.TrimLeft(text, " \t\r\n"), "{") {
+		return fmt.Errorf("%q is not a JSON object", textfile.Clip(text))
 	}
-	var pairs []pair
-	for decoder.More() {
-		token, err := decoder.Token()
-		if err != nil {
-			return nil, fmt.Errorf("JSON: %w", err)
-		}
-		key := token.(string) // the decoder takes nothing else for a key
-		var value json.RawMessage
-		if err := decoder.Decode(&value); err != nil {
-			return nil, fmt.Errorf("JSON: key %q: %w", textfile.Clip(key), err)
-		}
-		pairs = append(pairs, pair{Key: key, Value: string(value)})
+	n, err := jsonio.Next([]byte(text))
+	if err == nil {
+		return errors.New("text after the JSON object")
 	}
-	if _, err := decoder.Token(); err != nil {
-		return nil, fmt.Errorf("unterminated JSON object: %w", err)
-	}
-	if _, err := decoder.Token(); err != io.EOF {
-		return nil, errors.New("text after the JSON object")
-	}
-	return distinct(pairs)
+	return fmt.Errorf("JSON: after %#q: %w", strings.ToValidUTF8(text[max(0, n-30):n], ""), err)
 }
 
 // twice returns the place of the first of n keys that stands before it already, or -1.

@@ -2,6 +2,8 @@ package trace
 
 import (
 	"bytes"
+	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -18,13 +20,30 @@ func sameObject(t *testing.T, text []byte) {
 	}
 	got, gotErr := object(text)
 	want, wantErr := decodeObject(text)
-	if (gotErr == nil) != (wantErr == nil) || gotErr != nil && gotErr.Error() != wantErr.Error() {
+	if (gotErr == nil) != (wantErr == nil) {
 		t.Fatalf("%q: got error %v, want %v", text, gotErr, wantErr)
 	}
 	same := func(a, b pair) bool { return a == b }
 	if !slices.EqualFunc(got, want, same) {
 		t.Fatalf("%q: got %q, want %q", text, got, want)
 	}
+}
+
+// decodeObject is like object, but uses the library's decoder.
+func decodeObject(text []byte) (pairs []pair, err error) {
+	decoder := json.NewDecoder(bytes.NewReader(text))
+	if first, _ := decoder.Token(); first != json.Delim('{') || !json.Valid(text) {
+		return nil, errors.New("not an object")
+	}
+	for decoder.More() {
+		var value json.RawMessage
+		key, _ := decoder.Token()
+		if err := decoder.Decode(&value); err != nil {
+			return nil, err
+		}
+		pairs = append(pairs, pair{Key: key.(string), Value: string(value)})
+	}
+	return distinct(pairs)
 }
 
 // objects are what a line may have: every kind of value, blanks everywhere, escapes, and what is no object.

@@ -124,6 +124,10 @@ var mutants = []mutant{
 	{name: "a date parser", dir: "plots", code: "import \"time\"\n\nvar f = time.Parse",
 		want: "internal/input/timestamp"},
 
+	// One encoder for JSON.
+	{name: "a JSON encoder", dir: "plots", code: "import \"encoding/json\"\n\nvar f = json.Marshal",
+		want: "internal/jsonio"},
+
 	// Randomness.
 	{name: "rand", dir: "fencekit/lease", code: `import _ "math/rand"`, want: "imports math/rand: randomness"},
 	{name: "rand v2", dir: "fencekit/dist", code: `import _ "math/rand/v2"`, want: "imports math/rand/v2: randomness"},

@@ -10,7 +10,7 @@ import (
 var rules = []func(*pkg) []string{
 	checkLayers, checkForbiddenImports, checkForbiddenNames, checkMath, checkMapOrder, checkGoroutines,
 	checkConstraints, checkFunctionLength, checkPackageComment, checkExamples, checkOpenEnds, checkInputs,
-	checkTimeParsers, checkPhrases, checkSentenceSplits, checkStartUp,
+	checkTimeParsers, checkJSONEncoders, checkPhrases, checkSentenceSplits, checkStartUp,
 }
 
 // TestMain changes to the module root, so that findings name files as an editor expects.

@@ -3,10 +3,11 @@ package sliderhtml
 import (
 	"bytes"
 	"compress/gzip"
-	"encoding/json"
 	"fmt"
 	"strconv"
 	"strings"
+
+	"fence/internal/jsonio"
 )
 
 // A packer compresses the texts of all states without loss.
@@ -151,9 +152,8 @@ func (p *packer) encode(s *Set) []byte {
 	}
 	var b bytes.Buffer
 	zip, _ := gzip.NewWriterLevel(&b, gzip.BestCompression) // the level is valid
-	encoder := json.NewEncoder(zip)
-	encoder.SetEscapeHTML(false)
-	encoder.Encode(out) // strings and integers always encode, and writing to a buffer cannot fail
+	text, _ := jsonio.Encode(out, "")                       // strings and integers always encode
+	zip.Write(append(text, '\n'))                           // writing to a buffer cannot fail
 	zip.Close()
 	return b.Bytes()
 }

@@ -1,12 +1,12 @@
 package arrowio
 
 import (
-	"encoding/json"
 	"fmt"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
 	"fence/fencekit/frame"
+	"fence/internal/jsonio"
 )
 
 // roleKey is the key of a column's role in its field metadata. The value is JSON, as in a [frame.Schema].
@@ -20,7 +20,7 @@ func encodeRole(r frame.Role) (string, error) {
 	if r == (frame.Role{}) {
 		return "", nil
 	}
-	data, err := json.Marshal(r)
+	data, err := jsonio.Marshal(r)
 	return string(data), err
 }
 
@@ -30,7 +30,7 @@ func restoreRoles(columns []frame.Column, fields []arrow.Field) error {
 	for i, field := range fields {
 		c := frame.ColumnSchema{Name: field.Name, Kind: columns[i].Kind(), Meta: columns[i].Meta}
 		if value, ok := field.Metadata.GetValue(roleKey); ok {
-			if err := json.Unmarshal([]byte(value), &c.Role); err != nil {
+			if err := jsonio.Unmarshal([]byte(value), &c.Role); err != nil {
 				return fmt.Errorf("column %q: the metadata %q: %w", field.Name, roleKey, err)
 			}
 		}

@@ -1,7 +1,6 @@
 package parquetio
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -15,6 +14,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/internal/columnar"
+	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
 )
 
@@ -40,7 +40,7 @@ func writeGroups(w io.Writer, f frame.Frame, metadata map[string]string, most in
 	if err := errors.Join(check(f, cols), columnar.CheckMetadata(metadata, SchemaKey, "schema")); err != nil {
 		return pkg.In("write").Errorf("%w", err)
 	}
-	schema, err := json.Marshal(f.Schema())
+	schema, err := jsonio.Marshal(f.Schema())
 	if err == nil {
 		options := append(optionsFor(cols), parquet.KeyValueMetadata(SchemaKey, string(schema)))
 		for _, key := range slices.Sorted(maps.Keys(metadata)) {

@@ -3,7 +3,6 @@ package history
 import (
 	"bufio"
 	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -13,6 +12,7 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
+	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
 )
 
@@ -31,7 +31,7 @@ var (
 		func(s string) string { return `"` + ednEscapes.Replace(s) + `"` }}
 	jsonSyntax = syntax{`{"index":%d,"time":%d,"type":"%s","process":%d,"f":"txn","value":[%s],"fence/txn":%s}`, `["%s",%s,%s]`, ",", "null",
 		func(s string) string {
-			quoted, _ := json.Marshal(s) // a string cannot fail
+			quoted, _ := jsonio.Marshal(s) // a string cannot fail
 			return string(quoted)
 		}}
 )

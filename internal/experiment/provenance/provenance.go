@@ -15,6 +15,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/input/jsonobject"
+	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
 )
 
@@ -41,7 +42,7 @@ type Record struct {
 // Members returns the members of the record's JSON object.
 func (r Record) Members() []jsonobject.Member { return membersOf(encode(r)) }
 
-func encode(value any) string { return string(frame.Must(json.Marshal(value))) }
+func encode(value any) string { return string(frame.Must(jsonio.Marshal(value))) }
 
 func membersOf(object string) (members []jsonobject.Member) {
 	for key, value := range jsonobject.Members(object) {

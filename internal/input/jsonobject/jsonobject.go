@@ -11,6 +11,8 @@ import (
 	"iter"
 	"slices"
 	"strings"
+
+	"fence/internal/jsonio"
 )
 
 // Valid reports whether text is one JSON object.
@@ -102,11 +104,8 @@ func Quote(s string) string {
 	if !strings.ContainsFunc(s, func(r rune) bool { return r < ' ' || r > '~' || r == '"' || r == '\\' }) {
 		return `"` + s + `"`
 	}
-	var b strings.Builder
-	encoder := json.NewEncoder(&b)
-	encoder.SetEscapeHTML(false)
-	_ = encoder.Encode(s) // every string has JSON
-	return strings.TrimSuffix(b.String(), "\n")
+	text, _ := jsonio.Encode(s, "") // every string has JSON
+	return string(text)
 }
 
 // Unquote returns the text of a JSON string that is known to be one.

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
 	"maps"
 	"runtime"
 	"slices"
@@ -12,6 +11,7 @@ import (
 
 	"fence/fencekit/outfile"
 	"fence/internal/input/filename"
+	"fence/internal/jsonio"
 	"fence/internal/present/document"
 	"fence/internal/present/views"
 )
@@ -30,7 +30,7 @@ func (r *Report) Save(ctx context.Context, folder *outfile.Folder) error {
 	files := map[string]func() ([]byte, error){
 		"report.md": written(&page, "md"), "index.html": func() ([]byte, error) { return r.index(ctx, &page) },
 		"report" + views.Beside: func() ([]byte, error) {
-			b, err := json.MarshalIndent(r.origins, "", "  ")
+			b, err := jsonio.MarshalIndent(r.origins, "", "  ")
 			return []byte(filename.RecordedIn(string(b)) + "\n"), err
 		},
 	}

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/experiment/provenance"
 	"fence/internal/input/filename"
+	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )
@@ -67,13 +68,13 @@ func (from Origin) File(rows frame.Schema) ([]byte, error) {
 	if from.Caveats == nil {
 		from.Caveats = []string{} // scripts may rely on the key
 	}
-	b, err := json.MarshalIndent(from, "", "  ")
+	b, err := jsonio.MarshalIndent(from, "", "  ")
 	return []byte(filename.RecordedIn(string(b)) + "\n"), err
 }
 
 // Picture returns the origin as a picture carries it.
 func (from Origin) Picture() (plots.Origin, error) {
-	params, err := json.Marshal(from.Record)
+	params, err := jsonio.Marshal(from.Record)
 	p := plots.Origin{Program: from.Program, Command: from.Command, Params: filename.RecordedIn(string(params))}
 	if from.Seed != nil {
 		p.Seed = strconv.FormatUint(*from.Seed, 10)
