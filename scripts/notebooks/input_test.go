@@ -12,7 +12,7 @@ func TestACellNeverWaitsSilentlyForInput(t *testing.T) {
 	s.run([]cellCase{
 		{code: "func ask() (n int) {\n\tgonbui.RequestInput(\"n?\", false)\n\tfmt.Scan(&n)\n\treturn n\n}\nask() + 1",
 			shows: "43", not: note},
-		{code: "var n int\nfmt.Scan(&n);", shows: note},
+		{code: "var n int\nfmt.Scan(&n)", fails: true, shows: note},
 		{code: "%%\ntext, err := io.ReadAll(os.Stdin)\nfmt.Println(len(text), err)", shows: "0 <nil>"},
 		{code: "!read x", shows: note},
 		{code: "%with_inputs\n!read x; echo got $x", shows: "got 42", not: note},
