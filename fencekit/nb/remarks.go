@@ -14,7 +14,8 @@ type remarker interface{ Remarks() []string }
 // withRemarks returns the values with each figure's remarks after it. They are a separate output because a picture
 // has no room for text, and Voilà drops standard error. A table has its remarks in its own output.
 func withRemarks(values []any) []any {
-	if _, isScript := out.(*folder); isScript { // its sweeps have printed their caveats
+	_, isScript := out.(*folder)
+	if isScript || !cellhooks.PrintsWarnings.Load() && !drawing.Load() { // the sweeps have printed their caveats
 		return values
 	}
 	var all []any
@@ -34,7 +35,7 @@ func withRemarks(values []any) []any {
 
 // withWarnings adds the warnings about sweeps that a drawing has run and not shown.
 func withWarnings(values []any) []any {
-	if warnings := cellhooks.TakeWarnings(); len(warnings) > 0 {
+	if warnings := cellhooks.TakeWarnings(true); len(warnings) > 0 {
 		return append(values, remarksBundle(warnings))
 	}
 	return values

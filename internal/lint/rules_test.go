@@ -49,7 +49,7 @@ func TestLiveKeepsTheForm(t *testing.T) {
 	t.Chdir("live")
 	for _, p := range loadPackages(t, modulePath(t)) {
 		for _, finding := range slices.Concat(checkFunctionLength(p), checkPackageComment(p), checkOpenEnds(p),
-			checkInputs(p), checkTimeParsers(p), checkPhrases(p), checkSentenceSplits(p)) {
+			checkInputs(p), checkTimeParsers(p), checkJSONEncoders(p), checkPhrases(p), checkSentenceSplits(p)) {
 			t.Error("live/" + finding)
 		}
 	}

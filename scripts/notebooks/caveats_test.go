@@ -25,6 +25,7 @@ func TestACaveatAppearsOnce(t *testing.T) {
 		{figure + `.Save("f.png")`, 0, 1},
 		{"nb.Tweak(func(nb.Values) []any { return []any{" + figure + "} }, nb.CheckBox(\"x\", false))", 0, 1},
 		{"nb.Tweak(func(nb.Values) []any { return []any{" + sweep + ".Frame().Rows()} })", 0, 1},
+		{"u := " + sweep + "\nnb.Tweak(func(nb.Values) []any { return []any{1} })", 1, 0},
 	} {
 		stderr, output := 0, 0
 		for _, m := range s.ask(false, "execute_request", map[string]any{"code": c.code, "silent": false}).Published {

@@ -163,7 +163,7 @@ func finish(early bool) bool {
 		return storeErr == nil
 	}
 	defer finished.Store(true)
-	for _, text := range cellhooks.TakeWarnings() {
+	for _, text := range cellhooks.TakeWarnings(false) {
 		Warn(text)
 	}
 	resume, others := pause(endPatience)

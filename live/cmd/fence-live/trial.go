@@ -14,6 +14,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/jsonio"
 	"fence/live/backend"
 	"fence/live/replay"
 )
@@ -90,7 +91,9 @@ func (t *trial) run(cmd *cobra.Command) error {
 	t.text = cmd.ErrOrStderr()
 	err := t.judge(cmd)
 	if t.verdict.Passed || t.verdict.Rule != "" {
-		return cmp.Or(json.NewEncoder(cmd.OutOrStdout()).Encode(t.verdict), err)
+		text, encodeErr := jsonio.Marshal(t.verdict)
+		_, writeErr := fmt.Fprintf(cmd.OutOrStdout(), "%s\n", text)
+		return cmp.Or(encodeErr, writeErr, err)
 	}
 	return err
 }

@@ -16,6 +16,7 @@ func TestShellCommandsWithoutAPromptGetNoInput(t *testing.T) {
 		{"%with_inputs\n!read x\n!^echo; read y", true, true},
 		{"%with_password\n%env A b\n!read x", true, false},
 		{"%with_inputs\n!^read x", false, true},
+		{"% with_inputs\n!read x\n! *^ls", true, false},
 		{"%%bash\n!true", true, false},
 		{"const s = `\n!read x\n`", true, false},
 	} {
