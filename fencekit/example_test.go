@@ -120,12 +120,12 @@ func ExampleFailover() {
 	f, err := fencekit.Failover(context.Background(), e)
 	show(f, err, "failover", "posture", "refused", "refused_live", "same_token", "work_destroyed")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters. Holds are counted after a warm-up of up to 240 s; fence 0.8.0
+	// 150 trials (seeds 1 to 150) used default parameters. Holds are counted after a warm-up of up to 150 s; fence 0.8.0
 	// failover   posture  refused  refused_live  same_token  work_destroyed
 	// none       fencing      709             0           0               0
 	// none       strict       709             0           0               0
-	// lossy      fencing     1156           432         440               0
-	// lossy      strict      1733           873           0               0
+	// lossy      fencing     1176           469         438               0
+	// lossy      strict      1756           908           0               0
 	// consensus  fencing      709             0           0               0
 	// consensus  strict       709             0           0               0
 }
@@ -151,11 +151,11 @@ func ExampleGrid() {
 		fencekit.Axis{Name: "pause", Values: []string{"uniform(1s,17s)", "lognormal(20ms,1.2)"}})
 	show(f, err, "lease_ms", "pause", "posture", "abort_pct", "work_destroyed")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters. The rows differ in lease (3s, 10s) and pause (uniform(1s,17s), lognormal(20ms,1.2)). The work takes 390ms to 2.85s with a 3s lease and 1.3s to 9.5s with a 10s lease. Holds are counted after a warm-up of up to 120 s; fence 0.8.0
+	// 150 trials (seeds 1 to 150) used default parameters. The rows differ in lease (3s, 10s) and pause (uniform(1s,17s), lognormal(20ms,1.2)). The work takes 390ms to 2.85s with a 3s lease and 1.3s to 9.5s with a 10s lease. Holds are counted after a warm-up of up to 75 s; fence 0.8.0
 	// lease_ms  pause                posture  abort_pct  work_destroyed
 	//     3000  uniform(1s,17s)      check      27.0147              15
 	//     3000  lognormal(20ms,1.2)  check       0.0621               0
-	//    10000  uniform(1s,17s)      check      20.7751               5
+	//    10000  uniform(1s,17s)      check      20.9742               3
 	//    10000  lognormal(20ms,1.2)  check       0.0000               0
 }
 

@@ -157,7 +157,7 @@ func TestDescribe(t *testing.T) {
 	e.Trials, e.Params.Lease, e.Params.ReadModifyWrite = 1, 2*time.Second, true
 	if got, want := e.Describe(),
 		"1 trial (seed 5) used lease 2s, rmw true. The work takes 260ms to 1.9s with a 2s lease. "+
-			"Holds are counted after a warm-up of 60 s; fence 0.8.0"; got != want {
+			"Holds are counted after a warm-up of 45 s; fence 0.8.0"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	for _, c := range []struct{ name, value, want string }{

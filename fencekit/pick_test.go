@@ -179,7 +179,8 @@ func TestAPickShowsItsPhenomenon(t *testing.T) {
 						posture.Name, named, why)
 				}
 			}
-			if picked.From < 0 || picked.To > e.Params.Horizon || picked.Why == "" {
+			warmUp := picked.Params.ChosenWarmUp()
+			if picked.From < 0 || picked.At < warmUp || picked.To > warmUp+e.Params.Horizon || picked.Why == "" {
 				t.Errorf("%s, %v: %+v", name, p, picked)
 			}
 		}

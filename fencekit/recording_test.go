@@ -134,7 +134,7 @@ func TestGridsSayWhichRateOfPausesIsUsed(t *testing.T) {
 			"default pause-p = 0.29 with file(bare.csv,pause_ms); fence"},
 		{[]fencekit.Axis{{Name: "pause", Values: files.Values[:1]}},
 			"The rows use default pause-p = 0.29 with file(rated.csv,pause_ms); fence"},
-		{[]fencekit.Axis{files, {Name: "pause-p", Values: []string{"0", "1"}}}, "pause-p (0, 1); fence"},
+		{[]fencekit.Axis{files, {Name: "pause-p", Values: []string{"0", "1"}}}, "pause-p (0, 1). Holds are counted after"},
 	} {
 		f, err := fencekit.Grid(context.Background(), e, c.axes...)
 		if err != nil || !strings.Contains(f.Caption(), c.want) {

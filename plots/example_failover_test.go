@@ -33,15 +33,15 @@ func ExampleFailover() {
 	// Panel 1 has the heading “writes that overwrite newer work”.
 	// With no failover and with fencing, the count is 0.
 	// With no failover and with strict fencing, the count is 0.
-	// With lossy failover and with fencing, the count is 32 (22 to 46).
-	// With lossy failover and with strict fencing, the count is 0 (0 to 3).
+	// With lossy failover and with fencing, the count is 38 (27 to 54).
+	// With lossy failover and with strict fencing, the count is 1 (0 to 6).
 	// With consensus and with fencing, the count is 0.
 	// With consensus and with strict fencing, the count is 0.
 	// Panel 2 has the heading “writes refused before their lease was due to end”.
 	// With no failover and with fencing, the count is 0.
 	// With no failover and with strict fencing, the count is 0.
-	// With lossy failover and with fencing, the count is 181 (147 to 221).
-	// With lossy failover and with strict fencing, the count is 377 (333 to 421).
+	// With lossy failover and with fencing, the count is 195 (155 to 248).
+	// With lossy failover and with strict fencing, the count is 367 (318 to 416).
 	// With consensus and with fencing, the count is 0.
 	// With consensus and with strict fencing, the count is 0.
 }

@@ -91,7 +91,7 @@ func ExampleMargin_postures() {
 	// Share of writes stopped,
 	// unlocked writes applied (per trial) and lost updates (per trial) against the margin of the expiry check.
 	// Each setting has 40 trials.
-	// Holds are counted after a warm-up of 60 s.
+	// Holds are counted after a warm-up of 45 s.
 	// Bands are 95 % intervals.
 	// Where no event was seen,
 	// an open triangle marks the upper limit.

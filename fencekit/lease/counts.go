@@ -7,7 +7,7 @@ type Counter int
 
 // The counters, in the order of the columns.
 const (
-	Grants           Counter = iota // grants before the horizon
+	Grants           Counter = iota // grants after the warm-up and before the horizon
 	Attempts                        // holds that are counted; see [End]
 	Sent                            // writes sent
 	Aborted                         // writes that the expiry check stopped

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"fence/fencekit/dist"
 	"fence/internal/testenv"
 )
 
@@ -76,12 +77,35 @@ func countedInLongRun(p Params, seed uint64, posture Posture) Counts {
 	return c
 }
 
+func TestAWarmUpOmitsTheFirstHoldsOfALongRun(t *testing.T) {
+	testenv.Slow(t)
+	for i := range uint64(150) {
+		p := randomParams(rand.New(rand.NewPCG(i, 83)))
+		p.End, p.Horizon, p.WarmUp = EndFinish, p.Horizon/8, p.Horizon/6
+		for _, every := range []*dist.Dist{&p.StepEvery, &p.FailoverEvery} { // others would get a random phase
+			*every = dist.Must(dist.Parse("exp(" + every.Mean().String() + ")"))
+		}
+		got := NewRunner(&p, Postures(), Parts{}).Trial(i)
+		whole, start := p, p
+		whole.Horizon, start.Horizon = p.CountsUntil(), p.WarmUp
+		for k, posture := range []Posture{Unprotected, Check} {
+			want := countedInLongRun(whole, i, posture)
+			for counter, early := range countedInLongRun(start, i, posture) {
+				want[counter] -= early
+			}
+			if got[k] != want {
+				t.Fatalf("set %d, %s: got %v, want %v", i, posture.Name, got[k], want)
+			}
+		}
+	}
+}
+
 func TestFinishingCountsTheFirstHoldsOfALongRun(t *testing.T) {
 	testenv.Slow(t)
 	ranOn := 0
 	for i := range uint64(150) {
 		p := randomParams(rand.New(rand.NewPCG(i, 80)))
-		p.End, p.Horizon = EndFinish, p.Horizon/5
+		p.End, p.Horizon, p.WarmUp = EndFinish, p.Horizon/5, 0
 		s := Draw(&p, i)
 		got := NewRunner(&p, Postures(), Parts{}).Trial(i)
 		for k, posture := range []Posture{Unprotected, Check} {

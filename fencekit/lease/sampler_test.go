@@ -164,7 +164,7 @@ func TestTheScheduleOfAWeightedSeedReplaysIt(t *testing.T) {
 		want, weight := m.Trial(i)
 		s, w := m.Schedule(i)
 		p.End = EndFinish
-		if !reflect.DeepEqual(*s.Params, p) {
+		if !reflect.DeepEqual(s.Params, p.withWarmUp(Parts{})) {
 			t.Fatalf("set %d: the schedule has other parameters than those given", i)
 		}
 		got := Serve(stored(t, s), false)
