@@ -22,8 +22,8 @@ func Compare(f frame.Frame, setup Setup) *document.Brief {
 		{Head: "unlocked\napplied", Optional: true}}, answerColumns(t.damage.head, 14)...), Requested: true}
 	var meanings []string
 	if slices.Min(t.Numbers("attempts")) == slices.Max(t.Numbers("attempts")) && t.Rows() > 1 {
-		meanings = append(meanings, "Every posture faces the same "+
-			frame.Counted(int64(t.Number("attempts", 0)), "attempt")+" to write.")
+		writes := int64(t.Number("attempts", 0)) * int64(setup.Params.Writes)
+		meanings = append(meanings, "Every posture faces the same "+frame.Counted(writes, "attempt")+" to write.")
 	}
 	for _, i := range t.Having() {
 		listing.Rows = append(listing.Rows, append([]document.Cell{t.postureCell(i), t.cell("aborted", i),

@@ -62,7 +62,8 @@ func (t table) references(meaning string, rows []int) document.Prose {
 	}
 	same := "in the same trials"
 	if attempts := t.Numbers("attempts"); slices.Min(attempts) == slices.Max(attempts) {
-		same = "on the same " + frame.Counted(int64(attempts[0]), "attempt") + " to write"
+		writes := t.Number("sent", rows[0]) // these postures abort none
+		same = "on the same " + frame.Counted(int64(writes), "attempt") + " to write"
 	}
 	prose := document.Glossary(meaning + " For comparison, " + same + ":")
 	width := slices.Max(sliceutil.Map(rows, func(i int) int { return len(t.Plain("posture", i)) }))
