@@ -42,7 +42,12 @@ var textValues = map[string][]string{
 	"sources": append(faultsource.Names(), "none", "all", strings.Join(faultsource.Names(), "+")),
 }
 
-var leaseKnobs = sliceutil.Map(fencekit.Parameters(), func(p fencekit.Parameter) knob {
+// modelParameters omits warm-up, since the laws are about its default.
+var modelParameters = slices.DeleteFunc(fencekit.Parameters(), func(p fencekit.Parameter) bool {
+	return p.Name == "warm-up"
+})
+
+var leaseKnobs = sliceutil.Map(modelParameters, func(p fencekit.Parameter) knob {
 	return knob{name: p.Name, standard: p.Get(new(lease.Default())), isDist: p.Kind == "distribution",
 		choices: append(choicesIn(p.Kind), textValues[p.Name]...)}
 })

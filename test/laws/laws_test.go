@@ -130,13 +130,11 @@ func TestScaling(t *testing.T) {
 
 // longRun compares the rates of a long run. Its tolerance is the bias up to which a model need not warn.
 func longRun(q question) comparison {
-	c := comparison{tolerance: 1.0 / 3, // all clients start together, which may change their rivalry by a quarter
+	c := comparison{tolerance: startBias, excused: func(answer) bool { return q.autoGivesUp() },
 		factor: only("_per_hour", "_per_year", "_per_write", "_per_million", "abort_pct", "leaderless_pct", "_s")}
-	c.excused = func(a answer) bool { // by a warning about the start of a run, or about endless holds
-		return mentions(a.warnings, "horizon") || mentions(a.warnings, "depend on lead")
-	}
 	if q.isLocks() {
 		c.tolerance = 0.1
+		c.excused = func(a answer) bool { return mentions(a.warnings, "depend on lead") }
 	}
 	return c
 }
@@ -148,11 +146,11 @@ func TestLengthOfARun(t *testing.T) {
 	}).check(t, plain, idle, rare, leader)
 }
 
-// Whether a write is aborted depends only on its own hold and clock, so only a warning about clock steps is an excuse.
+// Whether a write is aborted depends only on its own hold and clock, so only periodic clock steps need a warm-up.
 func abortsInALongerRun(q question, _ *rand.Rand) []violation {
 	q = q.with("postures", "check")
 	c := comparison{factor: only("abort_pct")}
-	c.excused = func(a answer) bool { return mentions(a.warnings, "steps per clock") }
+	c.excused = func(answer) bool { return q["step-every"] != "" && q.autoGivesUp() }
 	return c.of(q.repeated(4), q.with("horizon", scaled(q["horizon"], 8)).repeated(0.5))
 }
 
