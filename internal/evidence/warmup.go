@@ -9,10 +9,17 @@ import (
 	"fence/internal/timetext"
 )
 
-// WarmUps returns the warm-ups that some notes record.
-func WarmUps(notes []frame.Note) (all []time.Duration) {
-	for _, n := range OfKind(notes, WarmUp) {
-		all = append(all, time.Duration(math.Round(n.Value*1e9)))
+// WarmUpsByRow returns the warm-ups other than 0 that each row rests on. A summary may have several.
+func WarmUpsByRow(f frame.Frame) [][]time.Duration {
+	all := make([][]time.Duration, f.Rows())
+	for _, c := range Columns(f.WithoutNotes(func(n frame.Note) bool { return n.Kind != WarmUp })) {
+		for row := range all {
+			for _, n := range c.Notes(row) {
+				if warmUp := time.Duration(math.Round(n.Value * 1e9)); !slices.Contains(all[row], warmUp) {
+					all[row] = append(all[row], warmUp)
+				}
+			}
+		}
 	}
 	return all
 }
@@ -35,12 +42,9 @@ func DescribeWarmUps(all []time.Duration) string {
 
 // WarmUpClause is like [DescribeWarmUps] for a frame. It names the rows that had a warm-up, unless all had one.
 func WarmUpClause(f frame.Frame) string {
-	clause := DescribeWarmUps(WarmUps(f.Notes()))
-	if clause == "" {
+	if OfKind(f.Notes(), WarmUp) == nil {
 		return ""
 	}
-	columns := Columns(f)
-	return InRows(f, clause, func(row int) bool {
-		return slices.ContainsFunc(columns, func(c frame.Column) bool { return OfKind(c.Notes(row), WarmUp) != nil })
-	})
+	byRow := WarmUpsByRow(f)
+	return InRows(f, DescribeWarmUps(slices.Concat(byRow...)), func(row int) bool { return byRow[row] != nil })
 }
