@@ -22,14 +22,15 @@ var lock, object = trace.S("lock", "L"), trace.S("obj", "x")
 // A conductor takes one step at a time and writes down what came of it. Its times are real, from the start of the run.
 type conductor struct {
 	*Result
-	store   backend.Store
-	began   time.Time
-	horizon time.Duration // when the steps reached the horizon of the schedule; 0 before that
-	clients map[string]*client
-	expires map[string]bool            // by hold: whether its lease expires in the schedule
-	writes  map[string]backend.Arrival // by id: those that were not aborted; nil until sent
-	newest  *grant
-	value   string // what the store should hold
+	store backend.Store
+	began time.Time
+	// warmUp and horizon are when the steps reached the ends of those of the schedule; 0 before that.
+	warmUp, horizon time.Duration
+	clients         map[string]*client
+	expires         map[string]bool            // by hold: whether its lease expires in the schedule
+	writes          map[string]backend.Arrival // by id: those that were not aborted; nil until sent
+	newest          *grant
+	value           string // what the store should hold
 }
 
 type client struct {
@@ -75,7 +76,10 @@ func (c *conductor) play(ctx context.Context, steps []trace.Event) (err error) {
 		if err := errors.Join(c.resume(e.At), sleep(ctx, wait)); err != nil {
 			return err
 		}
-		if c.horizon == 0 && e.At >= c.schedule.Params.Horizon {
+		if from := c.schedule.Params.CountsFrom(); c.warmUp == 0 && from > 0 && e.At >= from {
+			c.warmUp = c.now()
+		}
+		if c.horizon == 0 && e.At >= c.schedule.Params.CountsUntil() {
 			c.horizon = c.now()
 		}
 		if err := c.step(ctx, e); err != nil {
@@ -91,6 +95,10 @@ func (c *conductor) play(ctx context.Context, steps []trace.Event) (err error) {
 // auditParams returns the parameters with which an audit counts the same holds as in the simulation.
 func (c *conductor) auditParams() []byte {
 	horizon := cmp.Or(c.horizon, c.now().Truncate(time.Millisecond)+time.Millisecond)
+	if c.schedule.Params.CountsFrom() > 0 {
+		warmUp := cmp.Or(c.warmUp, horizon)
+		return fmt.Appendf(nil, `{"horizon":"%v","warm-up":"%v","end":"finish"}`, max(1, horizon-warmUp), warmUp)
+	}
 	if c.schedule.Params.End == lease.EndFinish {
 		return fmt.Appendf(nil, `{"horizon":"%v","end":"finish"}`, horizon)
 	}

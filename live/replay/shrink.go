@@ -42,9 +42,10 @@ func turns(s *lease.Schedule) []turn {
 		all = append(all, turn{s.Clients[g.Client].Attempts[g.Attempt], g.Client, g.Request, g.At, g.LetGo})
 		next[g.Client], free[g.Client] = int(g.Attempt)+1, g.LetGo
 	}
+	end := s.Params.CountsUntil()
 	for i, c := range s.Clients {
-		if rest := c.Attempts[next[i]:]; len(rest) > 0 && free[i]+rest[0].Think < s.Params.Horizon {
-			all = append(all, turn{rest[0], int32(i), free[i] + rest[0].Think, s.Params.Horizon, s.Params.Horizon})
+		if rest := c.Attempts[next[i]:]; len(rest) > 0 && free[i]+rest[0].Think < end {
+			all = append(all, turn{rest[0], int32(i), free[i] + rest[0].Think, end, end})
 		}
 	}
 	return all

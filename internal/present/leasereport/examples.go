@@ -54,7 +54,7 @@ func findRace(ctx context.Context, e fencekit.Experiment, matches func(late, new
 			if fate != lease.IsApplied {
 				return
 			}
-			if stored != nil && marginwindow.Overwrites(w, stored) && matches(w, stored) {
+			if w.Counted && stored != nil && marginwindow.Overwrites(w, stored) && matches(w, stored) {
 				// Both the lease and the wait for the late write need some of the width.
 				wait := float64(w.Arrive-stored.Arrive) / float64(e.Params.Lease)
 				cost := 10*float64(stored.Grant-w.Grant) + math.Abs(wait-0.6)

@@ -102,13 +102,14 @@ func drawnAbort(ctx context.Context, r *Report, _ *fencekit.Experiment, _ frame.
 
 // abortIn finds the check of a run that stops a write after a pause, with least else in the window about it.
 func abortIn(log *trace.Log, p *lease.Params) (best *aborted) {
-	story := trace.ReadStory(log)
+	story, warmUp := trace.ReadStory(log), p.ChosenWarmUp()
 	for _, c := range story.Checks {
 		if !c.Aborted || !c.Told {
 			continue
 		}
+		earliest := max(c.At-p.Lease, warmUp)
 		for _, pause := range story.Pauses {
-			if pause.Actor != c.Actor || pause.To > c.At || pause.From < c.At-p.Lease || pause.For < p.Lease/4 {
+			if pause.Actor != c.Actor || pause.To > c.At || pause.From < earliest || pause.For < p.Lease/4 {
 				continue
 			}
 			a := new(aborted)
