@@ -127,11 +127,12 @@ func TestScreensHideNoDamage(t *testing.T) {
 		"compare --margin 10s":                                  "aborts every write",
 		"failover --trials 1":                                   "One trial is too few",
 		"drift --clock monotonic --trials 3000":                 "even without a margin",
-		"explain --seed 3 --failover lossy --posture fencing":   "Token 12 was granted twice",
 		"grid --vary gap=1s,2s --versus gap:1s --clients 1":     "no row differs from gap 1 s",
 		"grid --vary margin=0s,1s --versus margin:0s --end cut": "too few trials to tell whether",
 		"control --early-release":                               "do not all face the same races",
 		"compare --pauses ../../data/drawn-pauses.csv":          "drawn-pauses.csv",
+
+		"explain --seed 3 --failover lossy --posture fencing --warm-up 0s": "Token 12 was granted twice",
 	} {
 		Mentions(t, MustRun(t, Words(line+" --brief")...), want)
 	}

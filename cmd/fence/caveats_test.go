@@ -178,11 +178,11 @@ const (
 var knownCaveats = []struct{ line, phrase string }{
 	{"compare --sampling rare --trials 200", "far into their tails"},
 	{"compare --end cut", "horizon are not counted"},
-	{"compare --horizon 10s", "too short to measure"},
+	{"compare --horizon 10s --warm-up 0s", "the warm-up is too short"},
 	{"compare --margin 1s --postures unprotected", "margin has no effect"},
 	{"margin --margins 0s,4s", "every check aborts"},
 	{"margin --sampling rare --margins 0s,1s --trials 200", "far into their tails"},
-	{"control --horizon 10s", "too short to measure"},
+	{"control --horizon 10s --warm-up 0s", "the warm-up is too short"},
 	{"run locks/kubernetes --set outage=1s", "outage had no effect"},
 	{"grid --vary margin=0s,1s --vary clients=2,3 --precision work_destroyed:1%", "precision was not reached"},
 	{"grid --vary margin=1s,6s,7s,8s --vary clients=2,3", "every check aborts"},
@@ -269,7 +269,7 @@ func TestCaveatsConcernWhatIsShown(t *testing.T) {
 		{"compare", "svg", "horizon are not counted"},
 		{"compare --sources delay", "md", "horizon are not counted"},
 		{"compare --end finish", "md", "horizon are not counted"},
-		{"grid --vary margin=0s,1s --vary clients=2,3 --horizon 10s --heat abort_pct", "svg", "too short to measure"},
+		{"grid --vary margin=0s,1s --vary clients=2,3 --rmw --warm-up 0s --heat abort_pct", "svg", "is too short"},
 		{"grid --vary lease=3s,10s --work 2s", "md", "work grows with the lease"},
 		{"grid --vary margin=1s,6s --postures unprotected", "md", "every check aborts"},
 	} {
