@@ -72,6 +72,21 @@ func (p Phenomenon) Meaning() string { return phenomena[p].meaning }
 // Posture returns the posture under which [Pick] searches for the phenomenon.
 func (p Phenomenon) Posture() lease.Posture { return phenomena[p].posture }
 
+func (p Phenomenon) validate() error {
+	if p < 0 || int(p) >= len(phenomena) {
+		return pkg.In("pick").Errorf("phenomenon = %d: must be within [0, %d]", int(p), len(phenomena)-1)
+	}
+	return nil
+}
+
+// finder returns the function that finds the phenomenon under a posture.
+func (p Phenomenon) finder(posture lease.Posture) func(*judgedRun) []sight {
+	if p == Cancelled && !posture.Check { // there is no margin to cancel
+		return func(*judgedRun) []sight { return nil }
+	}
+	return phenomena[p].find
+}
+
 // missing says why a phenomenon cannot be seen under parameters, or "".
 func (p Phenomenon) missing(q *lease.Params) string {
 	needs := phenomena[p].needs
@@ -91,6 +106,7 @@ func (p Phenomenon) missing(q *lease.Params) string {
 // judgedRun is one seed under one posture, with what became of its writes and whose value each of them met.
 type judgedRun struct {
 	params   *lease.Params
+	posture  lease.Posture
 	schedule *lease.Schedule
 	timeline *lease.Timeline
 	fates    []fate
@@ -98,7 +114,7 @@ type judgedRun struct {
 
 // runUnder runs a seed. What it returns is overwritten by the runner's next run.
 func runUnder(r *lease.Runner, seed uint64, posture lease.Posture) *judgedRun {
-	x := &judgedRun{}
+	x := &judgedRun{posture: posture}
 	x.timeline, _ = r.Run(seed, posture, noteFates(&x.fates))
 	x.schedule = x.timeline.Schedule
 	x.params = x.schedule.Params

@@ -53,7 +53,8 @@ func Log(l *trace.Log, title string, notes ...string) (*Page, error) {
 		if err != nil {
 			return nil, err
 		}
-		if lanes.Title = p.heading; first > 0 {
+		lanes.Title, lanes.Labels = p.heading, "all" // as on the page
+		if first > 0 {
 			lanes.From = l.Events[first].At
 		}
 		return lanes.Figure()

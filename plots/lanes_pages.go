@@ -34,7 +34,9 @@ func (l *Lanes) Pages(height vg.Length) ([]*Figure, error) {
 	}
 	for i, part := range chunks {
 		page := *l
-		page.Actors = l.inOrder(append(slices.Clone(fixed), part...))
+		if len(chunks) > 1 {
+			page.Actors = l.inOrder(append(slices.Clone(fixed), part...))
+		}
 		f, err := page.Figure()
 		if err != nil {
 			return nil, err

@@ -32,7 +32,8 @@ func newLeaseSteps(d *steps.Diagram, shown int) (chart.Body, error) {
 		return nil, err
 	}
 	l.base.Notes, l.base.Source = stepNotes(d), ""
-	l.From = -1 // a zero From would leave out the requests at the start
+	l.Labels = string(scene.AllLabels) // the steps may refer to any event
+	l.From = -1                        // a zero From would leave out the requests at the start
 	if shown <= len(d.Steps) {
 		at := d.Steps[shown-1].At
 		l.Playhead, l.base.Rules = at+1, []scene.Rule{{At: at}}

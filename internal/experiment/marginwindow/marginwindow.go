@@ -59,7 +59,10 @@ func bestInTrial(seed uint64, sent []lease.Write, length, largest time.Duration)
 		writes := sent[i : i+size]
 		from, to := writes[0].Arrive, writes[size-1].Arrive
 		alone := (i == 0 || sent[i-1].Arrive < from) && (i+size == len(sent) || sent[i+size].Arrive > to)
-		if cost := costOf(writes, length, largest); alone && (best == nil || cost < best.cost) {
+		if !alone || slices.ContainsFunc(writes, func(w lease.Write) bool { return !w.Counted }) {
+			continue
+		}
+		if cost := costOf(writes, length, largest); best == nil || cost < best.cost {
 			best = &Window{Seed: seed, From: from, To: to, cost: cost}
 		}
 	}
@@ -76,7 +79,7 @@ func Overwrites(late, newer *lease.Write) bool {
 func costOf(writes []lease.Write, length, largest time.Duration) (cost float64) {
 	share := func(d time.Duration) float64 { return float64(d) / float64(length) }
 	late := slices.IndexFunc(writes, func(w lease.Write) bool { return !w.Live })
-	if late < 1 || !writes[late].Counted || !Overwrites(&writes[late], &writes[late-1]) {
+	if late < 1 || !Overwrites(&writes[late], &writes[late-1]) {
 		return noDamage
 	}
 	bad, victim := writes[late], writes[late-1]

@@ -136,3 +136,15 @@ func Named(name string) Row {
 	}
 	return Table[i]
 }
+
+// InWords returns what a caption calls a built-in posture after "with", or "" for any other posture.
+func InWords(name string) string {
+	switch row := Named(name); {
+	case row.Rule == nil:
+		return ""
+	case row.Posture == lease.CheckFencing:
+		return "an expiry check and fencing"
+	default:
+		return row.Phrase
+	}
+}

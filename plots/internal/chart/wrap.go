@@ -54,9 +54,9 @@ func WrapName(p *canvas.Renderer, style text.Style, name string, width vg.Length
 	return canvas.Elide(style, name, width)
 }
 
-// wrapToLines is like WrapName for at most a number of lines. They are as wide as least or, if that takes too many or
+// WrapToLines is like WrapName for at most a number of lines. They are as wide as least or, if that takes too many or
 // breaks a word, up to most.
-func wrapToLines(p *canvas.Renderer, style text.Style, name string, lines int, least, most vg.Length) string {
+func WrapToLines(p *canvas.Renderer, style text.Style, name string, lines int, least, most vg.Length) string {
 	lines = min(max(1, lines), mostNameLines)
 	for width := max(least, style.Width(name)/vg.Length(lines)); width < most; width += style.Font.Size {
 		if wrapped := wrap(p, style, name, width); lineCount(wrapped) <= lines && !splitsWord(name, wrapped) {

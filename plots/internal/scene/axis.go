@@ -2,6 +2,7 @@ package scene
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -107,26 +108,37 @@ func (c *Chart) Axes(pl *plot.Plot) {
 	if c.o.ByOwnClocks {
 		pl.X.Label.Text = "each clock's own " + pl.X.Label.Text
 	}
+	if c.o.TimeLabel != "" {
+		pl.X.Label.Text = c.o.TimeLabel
+		if c.w.log.Header.Origin.IsZero() {
+			pl.X.Tick.Marker = ticksIn{c.o.TimeUnit, 8}
+		}
+	}
 	if c.o.ticks != nil {
 		pl.X.Tick.Marker = c.o.ticks
 	}
 	pl.X.Min, pl.X.Max = low, high
 	pl.Y.Min, pl.Y.Max = 0, c.Units
 	var names plot.ConstantTicks
+	size := c.p.LabelSize
+	isLong := func(l lane) bool { return c.p.TextStyle(size, c.p.Ink).Width(c.name(l)) > longestName*size }
+	if slices.ContainsFunc(c.scene.lanes, isLong) { // two lines must fit a plain lane
+		size = c.p.TickSize
+	}
 	for i, lane := range c.scene.lanes {
 		y := lane.middle()
 		if lane.shaded {
 			y = onLine
 		}
-		names = append(names, plot.Tick{Value: c.bottoms[i] + lane.height*y, Label: c.elided(c.name(lane), 0)})
+		names = append(names, plot.Tick{Value: c.bottoms[i] + lane.height*y, Label: c.wrapped(c.name(lane), size, 2, 0)})
 	}
 	pl.Y.Tick.Marker, pl.Y.Tick.Length, pl.Y.LineStyle.Width = names, 0, 0
 	pl.Y.Tick.Label.Color = c.p.Ink
-	pl.Y.Tick.Label.Font.Size = c.p.LabelSize
+	pl.Y.Tick.Label.Font.Size = size
 	pl.Y.Padding = c.p.LabelSize / 3
 }
 
-// longestName is the most that the name of a lane takes up, in sizes of type.
+// longestName is the width from which the name of a lane is wrapped, in font sizes.
 const longestName = 9
 
 // name returns the name of a lane.
@@ -137,9 +149,11 @@ func (c *Chart) name(l lane) string {
 	return canvas.Literal(strings.TrimSuffix(c.o.Name(l.name)+" "+l.part, " "))
 }
 
-// elided shortens a long name. It may take up the given width, if that is more than usual.
-func (c *Chart) elided(name string, width vg.Length) string {
-	return canvas.Elide(c.p.TextStyle(c.p.LabelSize, c.p.Ink), name, max(width, longestName*c.p.LabelSize))
+// wrapped breaks a long name into at most a number of lines. They may take up the given width, if that is more than
+// usual.
+func (c *Chart) wrapped(name string, size vg.Length, lines int, width vg.Length) string {
+	width = max(width, longestName*c.p.LabelSize)
+	return chart.WrapToLines(c.p, c.p.TextStyle(size, c.p.Ink), name, lines, width, 1.4*width)
 }
 
 // Briefly formats a duration with two or three digits and its unit.

@@ -157,6 +157,23 @@ func TestPickLeavesWhatIsGiven(t *testing.T) {
 }
 
 //testenv:race
+func TestPickPrefersASeedForTheGivenPosture(t *testing.T) {
+	seedOf := func(posture string) (seed string, destroys bool) {
+		r := Fence(Words("lanes --pick destroyed --margin 1s -f svg --posture " + posture)...)
+		if r.Code != cli.ExitFine {
+			t.Fatalf("%s: got %d and\n%s", posture, r.Code, r.Errors)
+		}
+		return regexp.MustCompile(`--seed \d+`).FindString(r.Errors), strings.Contains(r.Out, "overwrites newer work")
+	}
+	usual, _ := seedOf("unprotected")
+	if seed, destroys := seedOf("check"); seed == usual || !destroys {
+		t.Errorf("check: got %s, which destroys work: %v", seed, destroys)
+	}
+	if seed, destroys := seedOf("fencing"); seed != usual || destroys {
+		t.Errorf("fencing: got %s, want %s; it destroys work: %v", seed, usual, destroys)
+	}
+}
+
 func TestAPickThatIsInterrupted(t *testing.T) {
 	t.Chdir(t.TempDir())
 	ctx, cancel := context.WithCancel(context.Background())
