@@ -20,7 +20,7 @@ func TrialsForPicture(e fencekit.Experiment) int {
 
 // workOfTrial counts what the first trial simulates: attempts, grants, writes, clock steps and failovers.
 func workOfTrial(e fencekit.Experiment) int {
-	e.Postures = []lease.Posture{lease.Unprotected}
+	e.Postures, e.OnHorizon = []lease.Posture{lease.Unprotected}, func(fencekit.HorizonCheck) {}
 	t := e.Runner().Timeline(e.Seed)
 	n := 1 + len(t.Grants) + len(t.Writes) + len(t.Schedule.Failovers)
 	for _, c := range t.Schedule.Clients {

@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/evidence"
 	"fence/internal/lazyregexp"
 	"fence/internal/present/views"
 	"fence/internal/textutil"
@@ -143,6 +144,9 @@ func (r *Report) tradeOff(i int) template.HTML {
 	in := &r.intro
 	none, this := in.atMargin(0), in.atMargin(i)
 	left := in.harm().clause(this.harmful)
+	if limit := evidence.UnseenLimit(in.sweep.Frame, lease.NewerOverwritten.String(), i); limit > 0 {
+		left += sentence(" (95\u00a0%% upper limit: %v)", limit)
+	}
 	if i == 0 {
 		return sentence("Without a margin the check aborts %s, and %s.", counted(this.aborted, "write"), left)
 	}

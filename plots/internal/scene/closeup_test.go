@@ -30,6 +30,7 @@ func newRandomRace(t *testing.T, seed uint64) randomRace {
 	p.Margin = time.Duration(r.IntN(4)) * 400 * time.Millisecond
 	p.Failover = []lease.Failover{lease.NoFailover, lease.Lossy}[r.IntN(2)]
 	p.ReadModifyWrite, p.EarlyRelease = r.IntN(3) == 0, r.IntN(4) == 0
+	p.End, p.WarmUp = lease.EndCut, 0
 	p.StepEvery, _ = dist.Exponential(3 * time.Second)
 	if r.IntN(5) == 0 {
 		p.Clock = lease.Monotonic
@@ -45,9 +46,8 @@ func newRandomRace(t *testing.T, seed uint64) randomRace {
 		t.Fatal(err)
 	}
 	grants := lease.Serve(race.schedule, race.posture.Check).Grants
-	grants = slices.DeleteFunc(grants, func(g lease.Grant) bool { return g.At > p.Horizon-p.Lease })
-	i := r.IntN(len(grants) - 1)
-	race.options.From, race.options.To = grants[i].At, max(grants[i].LetGo, grants[i+1].LetGo)
+	i, last := r.IntN(len(grants)-1), race.options.Log.Events[len(race.options.Log.Events)-1].At
+	race.options.From, race.options.To = grants[i].At, min(last, max(grants[i].LetGo, grants[i+1].LetGo))
 	if r.IntN(2) == 0 {
 		race.options.From += time.Duration(r.Int64N(int64(race.options.To - race.options.From)))
 	}
@@ -191,11 +191,13 @@ func TestACloseUpNamesItsHatchingBesideIt(t *testing.T) {
 		var texts []canvas.TextBox
 		c.p.Boxes = &texts
 		pl, _ := c.Build(canvas.SingleColumn)
+		c.names = c.headings(canvas.SingleColumn) // so that it has a key
 		d := c.drawer(draw.NewCanvas(canvas.Discard, 0.85*canvas.SingleColumn, c.LanesHeight(c.p)), pl)
 		d.drawMarks()
 		d.drawTexts()
 		for _, a := range marksOf(c.scene, "no lease") {
 			hatched++
+			before := named
 			for _, text := range texts {
 				if canvas.Overlap(text.Rectangle, d.boundsOf(&a)) {
 					t.Errorf("seed %d: %q lies on hatching", seed, text.Text)
@@ -204,9 +206,12 @@ func TestACloseUpNamesItsHatchingBesideIt(t *testing.T) {
 					named++
 				}
 			}
+			if named == before && !slices.ContainsFunc(d.key.entries, func(e explained) bool { return e.text == "no lease" }) {
+				t.Errorf("seed %d: neither a label nor the key names the hatching", seed)
+			}
 		}
 	}
-	if hatched < 20 || named < hatched {
-		t.Errorf("%d of %d hatchings are named", named, hatched)
+	if hatched < 20 || named < hatched*95/100 {
+		t.Errorf("%d of %d hatchings are named in place", named, hatched)
 	}
 }
