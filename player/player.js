@@ -2,7 +2,8 @@
 
 /**
  * @typedef {{id: string, shows: Record<string, [number, number]>}} Race
- * @typedef {{trials: number, writes: number, margins: string[], rows: Record<string, [number, number][]>}} Board
+ * @typedef {{trials: number, writes: number, margins: string[], rows: Record<string, [number, number][]>,
+ *   limits: Record<string, string[]>}} Board
  * @typedef {{at: number, text: string}} Step
  */
 
@@ -132,16 +133,17 @@ function count(board) {
   const most = [board.rows.unprotected[0][0], board.writes]; // of which the bars are shares
   const posture = check ? (chosen.fence ? "check+fencing" : "check") : chosen.fence ? "fencing" : "unprotected";
   for (const row of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-posture]"))) {
-    const counts = board.rows[row.dataset.posture ?? ""];
-    const pair = counts[Math.min(Math.max(chosen.margin, 0), counts.length - 1)];
+    const name = row.dataset.posture ?? "";
+    const at = Math.min(Math.max(chosen.margin, 0), board.rows[name].length - 1);
+    const pair = board.rows[name][at];
     row.querySelectorAll("td").forEach((cell, i) => {
-      cell.textContent = grouped.format(pair[i]);
+      cell.textContent = grouped.format(pair[i]) + (i === 0 ? board.limits[name][at] : "");
       cell.style.setProperty("--share", String(pair[i] / Math.max(most[i], pair[i], 1)));
     });
     row.ariaCurrent = String(row.dataset.posture === posture);
   }
   the("race").style.setProperty("--margin", String(Math.max(chosen.margin, 0) / board.margins.length));
-  point(board, board.rows[posture][Math.max(chosen.margin, 0)]);
+  point(board, board.rows[posture][Math.max(chosen.margin, 0)], board.limits[posture][Math.max(chosen.margin, 0)]);
   const text = check ? `writes only with more than ${margin} left` : "off";
   the("insists").textContent = text;
   const dial = /** @type {HTMLInputElement} */ (the("margin"));
@@ -153,8 +155,9 @@ function count(board) {
 /**
  * Moves the point on each curve, and writes its count above it. Without a check there is a count and no point.
  * @param {Board} board @param {[number, number]} pair work destroyed and writes stopped
+ * @param {string} limit follows the count of destroyed work
  */
-function point(board, pair) {
+function point(board, pair, limit) {
   for (const figure of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-count]"))) {
     const n = pair[Number(figure.dataset.count)];
     const share = n / Number(figure.dataset.most);
@@ -163,8 +166,10 @@ function point(board, pair) {
     figure.classList.toggle("beyond", share > 1);
     dot.style.left = `${(100 * chosen.margin) / (board.margins.length - 1)}%`;
     dot.style.bottom = `${100 * Math.min(share, 1)}%`;
-    /** @type {HTMLElement} */ (figure.querySelector("strong")).textContent =
-      figure.dataset.count === "1" ? `${Math.round(100 * share)} %` : grouped.format(n);
+    const value = /** @type {HTMLElement} */ (figure.querySelector("strong"));
+    const isShare = figure.dataset.count === "1";
+    value.textContent = isShare ? `${Math.round(100 * share)} %` : grouped.format(n);
+    value.appendChild(document.createElement("span")).textContent = isShare ? "" : limit;
   }
 }
 

@@ -1,6 +1,7 @@
 package player_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -134,5 +135,40 @@ func TestPagesOfLogs(t *testing.T) {
 	}
 	if _, err := page.Bytes("png"); err == nil {
 		t.Error("a page is a picture")
+	}
+}
+
+func TestOnlyAnUnobservedZeroHasAnUpperLimit(t *testing.T) {
+	e := fencekit.New()
+	e.Trials, e.Params.Lease, e.Params.WarmUp = 20, 10*time.Second, 0
+	e.OnHorizon = func(fencekit.HorizonCheck) {}
+	page, err := player.Lease(t.Context(), e)
+	var html strings.Builder
+	if err != nil || page.Write(&html) != nil {
+		t.Fatal(err)
+	}
+	var board struct {
+		Rows   map[string][][2]int
+		Limits map[string][]string
+	}
+	_, data, _ := strings.Cut(html.String(), `"board":`)
+	if err := json.NewDecoder(strings.NewReader(data)).Decode(&board); err != nil {
+		t.Fatal(err)
+	}
+	limits := 0
+	for posture, pairs := range board.Rows {
+		for i, pair := range pairs {
+			hasLimit := board.Limits[posture][i] != ""
+			if want := pair[0] == 0 && (posture == "check" || posture == "unprotected"); hasLimit != want {
+				t.Errorf("%s, margin %d: %d writes destroy work, and the limit is %q", posture, i, pair[0],
+					board.Limits[posture][i])
+			}
+			if hasLimit {
+				limits++
+			}
+		}
+	}
+	if limits == 0 {
+		t.Error("no count is an unobserved zero")
 	}
 }
