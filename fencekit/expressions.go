@@ -112,6 +112,9 @@ func (e *Experiment) assign(name, text string) error {
 		}
 	}
 	e.bindings.unbind(name)
+	if !slices.Contains(e.assigned, a.Name) {
+		e.assigned = append(slices.Clip(e.assigned), a.Name)
+	}
 	return a.Set(&e.Params, text)
 }
 

@@ -38,7 +38,7 @@ func ExampleMarginLanes_Figure() {
 	fmt.Println(figure.Title)
 	fmt.Println(strings.ReplaceAll(figure.Alt, ". ", ".\n"))
 	// Output:
-	// Margin 1.5s stops the unlocked write, and aborts 1 good write
+	// Among the 4 writes shown, margin 1.5s stops the unlocked write, and aborts 1 good write
 	// With margin 1.5s, newer work is destroyed by 0 writes.
 	// Clients abort 1 unlocked write and 1 good write.
 	// Client 3 checks its lease at 16.355 s, with 0.755 s left.

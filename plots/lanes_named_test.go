@@ -90,7 +90,7 @@ func TestLeaseLanesNameEveryMarkWithoutOverlap(t *testing.T) {
 	for seed := range uint64(fewer(200, 20)) {
 		p, posture := variedRun(seed)
 		log := frame.Must(lease.Log(lease.Draw(&p, seed+1), posture))
-		figure := frame.Must(laneFigure(log, nil, nil))
+		figure := frame.Must(laneFigure(log, nil, func(l *plots.Lanes) { l.Labels = "all" }))
 		for _, figure.Width = range []vg.Length{plots.SingleColumn, plots.DoubleColumn} {
 			for _, finding := range overlaps(t, figure) {
 				t.Errorf("seed %d, width %v: %s", seed+1, figure.Width, finding)
@@ -148,11 +148,11 @@ func TestTheTitleOfLeaseLanesCountsAsTheEngineDoes(t *testing.T) {
 }
 
 func TestLeaseLanesFitTheHoldsAndCollapseIdleClients(t *testing.T) {
-	figure := frame.Must(destroyedWork())
+	figure := frame.Must(frame.Must(destroyedWork()).With(plots.Finish{Labels: "all"}))
 	if want := "C1 makes an unlocked write and destroys the work of C3"; figure.Title != want {
 		t.Errorf("the title is %q, want %q", figure.Title, want)
 	}
-	if words := wordsIn(t, figure); !strings.Contains(words, "C2 idle") || strings.Contains(words, "\n6 s\n") {
+	if words := wordsIn(t, figure); !strings.Contains(words, "C2 idle") || strings.Contains(words, "\n6\n") {
 		t.Errorf("want a lane for the idle C2, and no time before the first hold:\n%s", words)
 	}
 	log := frame.Must(seeded(707, lease.Unprotected))
@@ -255,6 +255,7 @@ func TestSettingsOfLanes(t *testing.T) {
 		X:          plots.Axis{From: 8000, To: 14_000},
 		References: []plots.Reference{{At: 10_000, Upright: true, Label: "alarm"}},
 		Notes:      []plots.Note{{X: 9000, Y: 2, Text: "sleeps"}},
+		Labels:     "all",
 	}))
 	if !strings.HasPrefix(part.Title, "C1 makes an unlocked write") || !strings.Contains(part.Alt, "from 8 s to 14 s") {
 		t.Errorf("the words do not follow the range: %s; %s", part.Title, part.Alt)
@@ -266,7 +267,7 @@ func TestSettingsOfLanes(t *testing.T) {
 	if note := at["sleeps"]; note.Min.Y < at["C3"].Max.Y || note.Max.Y > at["C1"].Min.Y {
 		t.Errorf("the note at %v is not in the lane of C2", note)
 	}
-	if line := (at["10 s"].Min.X + at["10 s"].Max.X) / 2; min(math.Abs(float64(at["alarm"].Min.X-line)),
+	if line := (at["10"].Min.X + at["10"].Max.X) / 2; min(math.Abs(float64(at["alarm"].Min.X-line)),
 		math.Abs(float64(at["alarm"].Max.X-line))) > 4 {
 		t.Errorf("the label at %v is not next to its line at %v", at["alarm"], line)
 	}

@@ -199,7 +199,7 @@ func TestLanesSayWhereTheyComeFrom(t *testing.T) {
 	if figure.Title != title {
 		t.Errorf("title %q, want %q", figure.Title, title)
 	}
-	for _, want := range []string{"seed 7", "“fencing”", "lease=3s", "At 10.704 s"} {
+	for _, want := range []string{"seed 7", "fencing", "lease=3s", "At 10.704 s"} {
 		if !strings.Contains(figure.Caption, want) {
 			t.Errorf("caption %q lacks %q", figure.Caption, want)
 		}

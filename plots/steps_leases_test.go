@@ -51,7 +51,7 @@ func TestLeaseLanesStayInPlaceFromStepToStep(t *testing.T) {
 			t.Errorf("step %d: %s", i+1, finding)
 		}
 		fixed := slices.DeleteFunc(frame.Must(figure.Texts()), func(b plots.TextBox) bool {
-			return !slices.Contains([]string{"service", "A", "B", "store", "10 s"}, b.Text)
+			return !slices.Contains([]string{"service", "A", "B", "store", "10"}, b.Text)
 		})
 		if i == 0 {
 			first = fixed

@@ -216,6 +216,25 @@ func TestSlidersAndHeadingsUseGivenNames(t *testing.T) {
 	}
 }
 
+func TestCaptionsStateAFixedLeaseAndMargin(t *testing.T) {
+	for _, c := range []struct{ argument, want string }{{"margin=0s", "margin 0s"}, {"margin=1s", "margin 1s"},
+		{"lease=3s", "lease 3s"}, {"lease=7s", "lease 7s"}, {"margin=lease/10", "margin lease/10"}} {
+		table := Sweep(c.argument, "clients=2,3", "postures=check", "trials=10").Select("abort_pct")
+		_, figure, _ := table.Plot("clients", "abort_pct").Words()
+		for form, text := range map[string]string{"figure": figure, "screen": oneLine(table),
+			"saved": table.layout(false).Caption, "read again": savedAndRead(t, table).layout(false).Caption} {
+			if strings.Count(text, c.want) != 1 || form != "screen" && !strings.Contains(text, "with an expiry check") {
+				t.Errorf("%s, %s: got %q, want %q once, and the posture", c.argument, form, text, c.want)
+			}
+		}
+	}
+	sweep := func(words ...string) Table { return Sweep(append(words, "postures=check", "trials=10")...) }
+	pooled := Concat("batch=a,b", sweep("margin=1s"), sweep()).GroupBy("posture").Mean("abort_pct")
+	if fixed := pooled.captionParts().Fixed; fixed != nil {
+		t.Errorf("got %q for a mean of two margins", fixed)
+	}
+}
+
 func BenchmarkOrderOfManyNames(b *testing.B) {
 	var names []string
 	for i := range 300 {

@@ -51,7 +51,7 @@ func TestLanesOfAPlainSweepAreThoseOfTheExperiment(t *testing.T) {
 func TestLanesNameThePostureAndTheFaults(t *testing.T) {
 	table := With(mine, noFaults, destroyed).Sweep("trials=1", "postures=check,mine+fencing")
 	for posture, want := range map[string]string{
-		"check":        "seed 3, the posture “check”",
+		"check":        "seed 3, an expiry check",
 		"mine+fencing": "seed 3, the posture “mine+fencing”",
 	} {
 		change := "Changed model: own faults none."

@@ -88,7 +88,7 @@ func TestACaptionNamesAFilterOnce(t *testing.T) {
 
 func TestAShortCaptionKeepsTheFiltersThatTheRowsDoNotShow(t *testing.T) {
 	means := small().Where("posture", "check").GroupBy("lease").Mean("abort_pct")
-	wantAll(t, "caption", means.layout(true).Caption, "Only posture “check”", "all values of margin")
+	wantAll(t, "caption", means.layout(true).Caption, "with an expiry check", "all values of margin")
 }
 
 func TestANameWithAUnitConverts(t *testing.T) {

@@ -137,11 +137,11 @@ func Named(name string) Row {
 	return Table[i]
 }
 
-// InWords returns what a caption calls a built-in posture after "with", or "" for any other posture.
-func InWords(name string) string {
+// InCaption returns what a caption calls a posture after "with", such as "an expiry check".
+func InCaption(name string) string {
 	switch row := Named(name); {
 	case row.Rule == nil:
-		return ""
+		return "the posture “" + name + "”"
 	case row.Posture == lease.CheckFencing:
 		return "an expiry check and fencing"
 	default:

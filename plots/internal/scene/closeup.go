@@ -171,6 +171,7 @@ func (k *leaseLooks) inCloseUp() {
 	k.check.wordings = []string{"check passes", "check"}
 	k.delayed = k.add(canvas.Style{Color: p.Ink}, asMark, "")
 	k.delayed.wordings = []string{"%s in the network", "delay %s"}
+	k.destroyed.key.text = "overwrites work" // it also stands for a lost update
 	for _, s := range []*subject{k.destroyed, k.unlocked, k.refused, k.applied} {
 		s.how, s.wordings = offLine, []string{"%s", s.key.text} // the value of a write is its whole label
 	}

@@ -57,12 +57,17 @@ func ranked(all ...vg.Rectangle) (spots []chart.Spot) {
 func (d *sceneDrawer) spotsOffLine(mark vg.Rectangle, size vg.Point, isMain bool) []chart.Spot {
 	left := max(d.c.Min.X, min(mark.Max.X+clearance, d.c.Max.X)-size.X)
 	under, over := mark.Min.Y-size.Y-2*clearance, (mark.Min.Y+mark.Max.Y)/2+3*clearance
-	all := []vg.Rectangle{canvas.RectAt(mark.Min.X-2*clearance-size.X, over, size),
-		canvas.RectAt(mark.Max.X+2*clearance, over, size), canvas.RectAt(left, under, size)}
-	if isMain {
-		slices.Reverse(all)
+	var above []vg.Rectangle
+	for step := range 8 { // the arrow of a slow write comes in from the left
+		x := mark.Min.X - 2*clearance - size.X - vg.Length(step)*d.scene.textSize/4
+		above = append(above, canvas.RectAt(x, over, size))
 	}
-	return ranked(all...)
+	above = slices.Insert(above, 1, canvas.RectAt(mark.Max.X+2*clearance, over, size))
+	below := canvas.RectAt(left, under, size)
+	if isMain {
+		return ranked(append([]vg.Rectangle{below}, above...)...)
+	}
+	return ranked(append(above, below)...)
 }
 
 // spotsOffBar returns the positions of a label in the row above a bar if its lane has one, and otherwise in the row
