@@ -25,7 +25,8 @@ func randomCurves(r *rand.Rand, column string, top float64) Table {
 			names, xs, ys = append(names, name), append(xs, float64(x)), append(ys, top*r.Float64())
 		}
 	}
-	return ownTable([]string{"name", "x"}, frame.Strings("name", names), frame.Floats("x", xs), frame.Floats(column, ys))
+	return ownTable([]string{"name", "x"}, frame.Strings("name", names), frame.Floats("x", xs),
+		frame.Floats(column, ys))
 }
 
 // lastPanel is an overlay that records the data area and the axes with which it was drawn last.
@@ -76,7 +77,8 @@ func TestAnAxisOfPercentagesEndsAt100(t *testing.T) {
 		want   bool
 	}{{"y_pct", 80, true}, {"y_pct", 92, true}, {"y_pct", 100, true}, {"y_pct", 79, false}, {"y_pct", 120, false},
 		{"y", 92, false}} {
-		table := ownTable([]string{"x"}, frame.Floats("x", []float64{1, 2}), frame.Floats(c.column, []float64{3, c.top}))
+		table := ownTable([]string{"x"}, frame.Floats("x", []float64{1, 2}),
+			frame.Floats(c.column, []float64{3, c.top}))
 		f := table.Plot("x", c.column)
 		if got := drawn(f).panels[0].y.Max; (got == 100) != c.want {
 			t.Errorf("%s up to %v: the axis ends at %v", c.column, c.top, got)
@@ -128,7 +130,8 @@ func TestLettersRunThroughAllPanels(t *testing.T) {
 				got = append(got, text[1])
 			}
 		}
-		if slices.Sort(got); string(got) != want {
+		slices.Sort(got)
+		if string(got) != want {
 			t.Errorf("got the letters %s, want %s", got, want)
 		}
 	}

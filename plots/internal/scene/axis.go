@@ -130,7 +130,8 @@ func (c *Chart) Axes(pl *plot.Plot) {
 		if lane.shaded {
 			y = onLine
 		}
-		names = append(names, plot.Tick{Value: c.bottoms[i] + lane.height*y, Label: c.wrapped(c.name(lane), size, 2, 0)})
+		name := c.wrapped(c.name(lane), size, 2, 0)
+		names = append(names, plot.Tick{Value: c.bottoms[i] + lane.height*y, Label: name})
 	}
 	pl.Y.Tick.Marker, pl.Y.Tick.Length, pl.Y.LineStyle.Width = names, 0, 0
 	pl.Y.Tick.Label.Color = c.p.Ink

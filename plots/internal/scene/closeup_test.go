@@ -206,7 +206,8 @@ func TestACloseUpNamesItsHatchingBesideIt(t *testing.T) {
 					named++
 				}
 			}
-			if named == before && !slices.ContainsFunc(d.key.entries, func(e explained) bool { return e.text == "no lease" }) {
+			isInKey := slices.ContainsFunc(d.key.entries, func(e explained) bool { return e.text == "no lease" })
+			if named == before && !isInKey {
 				t.Errorf("seed %d: neither a label nor the key names the hatching", seed)
 			}
 		}
