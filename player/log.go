@@ -22,7 +22,8 @@ import (
 
 const pkg usererr.Op = "player"
 
-// MostEvents is how many events of a log the page shows: the first, or those that lead to the gravest finding.
+// MostEvents is how many events of a log the page shows: the first after any warm-up, or those that lead to the
+// gravest finding.
 const MostEvents = 500
 
 // pixel is the time on the page that a pixel takes. Events stand in their order, since many share an instant.
@@ -38,11 +39,13 @@ func Log(l *trace.Log, title string, notes ...string) (*Page, error) {
 	p := &Page{heading: cmp.Or(title, "A log of "+fmt.Sprint(len(l.Events))+" events"), notes: notes, scenes: []*scene{s}, Command: l.Header.Command}
 	p.about = "Events are in their order; their times are shown below; " + trace.Program
 	found, worst := p.judge(l)
-	n := min(len(l.Events), MostEvents)
+	warmUp := l.Header.WarmUp()
+	counted := max(0, slices.IndexFunc(l.Events, func(e trace.Event) bool { return e.At >= warmUp }))
+	n := min(len(l.Events), counted+MostEvents)
 	if worst >= n {
 		n = min(len(l.Events), worst+MostEvents/10)
 	}
-	first := max(0, n-MostEvents)
+	first := max(counted, n-MostEvents)
 	if first > 0 {
 		p.about = fmt.Sprintf("Events %d to %d of %d. %s", first+1, n, len(l.Events), p.about)
 	} else if n < len(l.Events) {

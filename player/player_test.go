@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -67,7 +68,7 @@ func TestPagesOfAnyParameters(t *testing.T) {
 func TestSharedTokensAreShown(t *testing.T) {
 	for seed, want := range map[uint64]bool{2: false, 27: true} {
 		e := fencekit.New()
-		e.Seed, e.Trials = seed, 1
+		e.Seed, e.Trials, e.Params.WarmUp = seed, 1, 0
 		if _, err := fencekit.Pick(t.Context(), e, fencekit.SameToken); err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
@@ -170,5 +171,26 @@ func TestOnlyAnUnobservedZeroHasAnUpperLimit(t *testing.T) {
 	}
 	if limits == 0 {
 		t.Error("no count is an unobserved zero")
+	}
+}
+
+func TestPagesSkipTheWarmUp(t *testing.T) {
+	e := fencekit.New()
+	e.Trials, e.Params.ReadModifyWrite = 30, true
+	log, err := e.Log(1, lease.Unprotected)
+	if err != nil {
+		t.Fatal(err)
+	}
+	page, err := player.Log(log, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var b strings.Builder
+	if err := page.Write(&b); err != nil {
+		t.Fatal(err)
+	}
+	first := slices.IndexFunc(log.Events, func(event trace.Event) bool { return event.At >= e.WarmUp() })
+	if want := fmt.Sprintf("Events %d to ", first+1); first < 1 || !strings.Contains(b.String(), want) {
+		t.Errorf("the page of the log lacks %q", want)
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"fence/internal/input/duration"
 	"fence/internal/input/textfile"
+	"fence/internal/jsonio"
 )
 
 // Version is the version of the log format that this package reads and writes.
@@ -252,6 +253,22 @@ type Header struct {
 	Extra json.RawMessage
 
 	passes *passes // see [Log.Frozen]
+}
+
+// WarmUp returns the time at the start of a simulated trial in which holds are not counted. It is 0 for other logs.
+func (h Header) WarmUp() time.Duration {
+	var p struct {
+		End    string `json:"end"`
+		WarmUp string `json:"warm-up"`
+	}
+	if jsonio.Unmarshal(h.Params, &p) != nil || p.End != "finish" { // other programs may use the keys for any value
+		return 0
+	}
+	warmUp, err := duration.Parse(p.WarmUp)
+	if err != nil {
+		return 0
+	}
+	return max(0, warmUp)
 }
 
 // Equal reports whether h and o are the same header. Params and Extra are compared byte by byte.

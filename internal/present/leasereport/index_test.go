@@ -21,6 +21,7 @@ func introduced(t *testing.T, change func(p *lease.Params)) *Report {
 	t.Helper()
 	r := &Report{Page: &document.Document{}, base: lease.Default(), custom: true}
 	r.opt = Options{Options: claims.Options{Seed: 1}, Trials: 200}
+	r.base.End = lease.EndFinish // as Run sets it
 	change(&r.base)
 	for _, step := range []func() error{
 		func() error { return r.summary(t.Context()) },
