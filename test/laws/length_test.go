@@ -110,7 +110,6 @@ func countersInALongRun(q question, _ *rand.Rand) (all []violation) {
 	got, want := countersPerHold(e), countersPerHold(long.experiment())
 	for p, posture := range e.Postures {
 		for k := range lease.NumCounters {
-			explore(q, &e, k, posture, got[p][k], want[p][k])
 			if got[p][k].contradicts(want[p][k]) {
 				all = append(all, violation{fmt.Sprintf("%v per hold with %s", k, posture.Name),
 					fmt.Sprintf("%.4g and %.4g\n%v\n%v", got[p][k].value, want[p][k].value, q, long)})
