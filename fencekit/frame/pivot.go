@@ -153,6 +153,7 @@ func pivotNames(labels Column, first []int) ([]string, error) {
 // pivoted says in the label and the meaning of a new column of a pivot which label it is for.
 func (c Column) pivoted(labels Column, label string) Column {
 	c.label = c.labelAround("", ", "+labels.describeCell(label))
+	c.Meta = c.metaWithUnit()
 	c.Meta.Meaning = cmp.Or(c.Meta.Meaning, c.Name) + ", where " + labels.Name + " is " + label
 	low, high := c.role.Low, c.role.High
 	c.role = c.role.moved()

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"fence/fencekit/interval"
+	"fence/internal/colname"
 )
 
 // Rate computes the fraction of true values in a bool column. Its confidence interval is that of [interval.Share]. The
@@ -14,6 +15,7 @@ func Rate(column string) Summary {
 	return Summary{
 		name: column + "_rate", figure: "share of true", columns: []string{column}, takes: [][]Kind{{Bool}},
 		ofSample: RoleEstimate, overRuns: shareOverRuns,
+		unit: func([]Column) string { return "fraction" },
 		method: func(level float64) string {
 			return interval.Wilson(1, 2, level).Method + "; Clopper-Pearson for few events; " +
 				threeText(level) + "/n where none seen"
@@ -118,8 +120,13 @@ func bothDurations(cols []Column) error {
 
 // unitOver is the unit of a ratio, where both columns have one and not the same.
 func unitOver(cols []Column) string {
-	a, b := cols[0].Meta.Unit, cols[1].Meta.Unit
-	if a == "" || b == "" || a == b {
+	a, b := cols[0].Unit(), cols[1].Unit()
+	switch {
+	case colname.Factor(a, b) == 1:
+		return "fraction"
+	case a == "" && colname.IsKnown(b): // or the name, which ends in the unit of b, would give the ratio that unit
+		return "per " + b
+	case a == "" || b == "" || a == b:
 		return ""
 	}
 	return a + " per " + b

@@ -334,7 +334,7 @@ func TestNamesAndMeta(t *testing.T) {
 		{frame.Quantile("writes", 0.29), "writes_p29", frame.Meta{Unit: "writes", Meaning: "p29 of writes"}},
 		{frame.Quantile("writes", 0), "writes_p0", frame.Meta{Unit: "writes", Meaning: "quantile 0 of writes"}},
 		{frame.Rate("aborted").Interval(), "aborted_rate aborted_rate_low aborted_rate_high",
-			frame.Meta{Meaning: "share of true of aborted",
+			frame.Meta{Unit: "fraction", Meaning: "share of true of aborted",
 				Method: "Wilson, 95 %; Clopper-Pearson for few events; 3/n where none seen"}},
 		{frame.RateOver("writes", "wait_ms").Interval(),
 			"writes_over_wait_ms writes_over_wait_ms_low writes_over_wait_ms_high",
@@ -349,14 +349,14 @@ func TestNamesAndMeta(t *testing.T) {
 					"none seen: 2.303/n of the rows, each with at most its " +
 					"lower column (all seen: the mirror image); none where all rows have one other ratio"}},
 		{frame.Rate("aborted").IntervalAt(0.99), "aborted_rate aborted_rate_low aborted_rate_high",
-			frame.Meta{Meaning: "share of true of aborted",
+			frame.Meta{Unit: "fraction", Meaning: "share of true of aborted",
 				Method: "Wilson, 99 %; Clopper-Pearson for few events; 4.605/n where none seen"}},
 		{frame.RateOver("writes", "writes"), "writes_over_writes",
 			frame.Meta{Meaning: "ratio of the sums of writes and writes"}},
 		{frame.Func("spread", "wait_ms", func(v []float64) float64 { return slices.Max(v) - slices.Min(v) }), "spread",
 			frame.Meta{Meaning: "spread of wait_ms: from request to grant"}},
 		{frame.Rate("aborted").As("abort").Interval(), "abort abort_low abort_high",
-			frame.Meta{Meaning: "share of true of aborted",
+			frame.Meta{Unit: "fraction", Meaning: "share of true of aborted",
 				Method: "Wilson, 95 %; Clopper-Pearson for few events; 3/n where none seen"}},
 	}
 	for _, c := range cases {

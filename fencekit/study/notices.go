@@ -10,6 +10,9 @@ func (f Figure) notingUnevenTimes() Table {
 	const remark = "the timestamps are drawn at equal distances, whatever the time between them"
 	switch isOnX := rowinfo.HasTimes(f.x.column); {
 	case f.chart == curveChart && isOnX && !f.x.isClock:
+		if err := rowinfo.AmbiguousDate(f.x.column); err != nil {
+			return f.t.noting(remark + ", because " + err.Error())
+		}
 		return f.t.noting(remark + "; for a time axis, write all of them with a date, and all or none with a zone")
 	case f.chart == barChart && isOnX, f.chart == heatmapChart && (isOnX || rowinfo.HasTimes(f.y.column)):
 		return f.t.noting(remark)

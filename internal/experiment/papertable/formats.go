@@ -23,9 +23,23 @@ func wrapHead(head string, width int) []string {
 	head = display.Line(strings.Join(strings.Fields(head), " "))
 	i := strings.LastIndex(head, " (")
 	if i > 0 && display.Width(head) > width && strings.Count(head[i:], " ") > 1 {
-		return append(display.Wrap(head[:i], width), display.Wrap(head[i:], width)...)
+		return append(wrapWords(head[:i], width), wrapWords(head[i:], width)...)
 	}
-	return display.Wrap(head, width)
+	return wrapWords(head, width)
+}
+
+// wrapWords is like [display.Wrap], but keeps markup such as P_{late write} on one line, so that it is still found.
+func wrapWords(text string, width int) []string {
+	const tie = "\ue000" // for private use
+	if !strings.Contains(text, "{") {
+		return display.Wrap(text, width)
+	}
+	text = display.Markup.ReplaceAllStringFunc(text, func(m string) string { return strings.ReplaceAll(m, " ", tie) })
+	lines := display.Wrap(text, width)
+	for i, line := range lines {
+		lines[i] = strings.ReplaceAll(line, tie, " ")
+	}
+	return lines
 }
 
 // leastWidth returns the width of a column whose heading may take a number of lines.
@@ -146,6 +160,9 @@ func (t *Table) Markdown() string {
 func (t *Table) HTML(details ...string) string {
 	var b strings.Builder
 	escape := func(text string) string { return html.EscapeString(display.Line(text)) }
+	withBreaks := func(text string) string {
+		return strings.Join(sliceutil.Map(strings.Split(strings.ReplaceAll(text, "\r\n", "\n"), "\n"), escape), "<br>")
+	}
 	style := func(column int) string { // JupyterLab's style sheet overrides the attribute align
 		if t.Right[column] {
 			return `style="text-align:right"`
@@ -157,12 +174,12 @@ func (t *Table) HTML(details ...string) string {
 	})
 	b.WriteString("<table cellspacing=\"0\" cellpadding=\"6\">\n<thead>\n<tr>")
 	for i, head := range t.Head {
-		fmt.Fprintf(&b, `<th %s title="%s">%s</th>`, style(i), escape(tips[i]), escape(head))
+		fmt.Fprintf(&b, `<th %s title="%s">%s</th>`, style(i), escape(tips[i]), withBreaks(head))
 	}
 	b.WriteString("</tr>\n</thead>\n<tbody>\n")
 	for _, row := range t.Rows {
 		b.WriteString("<tr>")
-		for i, cell := range sliceutil.Map(row, escape) {
+		for i, cell := range sliceutil.Map(row, withBreaks) {
 			if t.Right[i] { // a number may break only before its interval
 				cell = strings.Replace(strings.ReplaceAll(cell, " ", "&nbsp;"), "&nbsp;[", " [", 1)
 			}

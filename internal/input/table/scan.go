@@ -178,7 +178,7 @@ func (s *scanner) cell(at, n int) (c Cell, end int, err error) {
 	case c.Quoted:
 		c.Text = strings.ReplaceAll(c.Text, `""`, `"`)
 	case !s.KeepBlanks:
-		c.Text = strings.TrimRight(c.Text, " \t")
+		c.Text = strings.Trim(c.Text, " \t\u00a0\u202f") // also no-break spaces
 	}
 	return c, end, nil
 }

@@ -16,8 +16,11 @@ const joiner = '\u2060'
 // Literal escapes text from the user's data, such as the name of an actor, so that it is drawn on one line and without
 // markup.
 func Literal(s string) string {
-	return joined.Replace(display.Line(Clean(s)))
+	return joined.Replace(Clean(lineBreaks.Replace(s)))
 }
+
+// lineBreaks joins the lines that spreadsheets allow in headings and cells.
+var lineBreaks = strings.NewReplacer("\r\n", " ", "\n", " ")
 
 var joined = strings.NewReplacer("^{", "^"+string(joiner)+"{", "_{", "_"+string(joiner)+"{", `\it{`,
 	`\it`+string(joiner)+"{")

@@ -29,7 +29,7 @@ func TestPiecesRaiseAndLower(t *testing.T) {
 		{"snake_case_{x}", []piece{{"snake_case", 1, 0, false}, {"x", scriptScale, subLift, false}}},
 		{"^", []piece{{"^", 1, 0, false}}},
 		// Text from elsewhere is shown as it is.
-		{Literal("C_{1}^{2}\n"), []piece{{`C_{1}^{2}\n`, 1, 0, false}}},
+		{Literal("C_{1}^{2}\n\a"), []piece{{`C_{1}^{2} \a`, 1, 0, false}}},
 	} {
 		got := pieces(c.text)
 		if len(got) != len(c.want) {
