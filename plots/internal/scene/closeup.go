@@ -27,7 +27,11 @@ func (b *leaseBuilder) isCloseUp() bool {
 		return false
 	}
 	n := sliceutil.Count(story.Leases, func(x trace.Lease) bool { return b.overlaps(x.Span) })
-	return n > 0 && n <= closeUpLeases && json.Unmarshal(h.Params, &b.trial) == nil && b.trial.Sources != ""
+	writes := sliceutil.Count(story.Arrivals, func(x trace.Arrival) bool { return b.whole.Has(x.Seq) })
+	if n == 0 || n > closeUpLeases || writes > mostWrites { // only the full chart draws a sample of the writes
+		return false
+	}
+	return json.Unmarshal(h.Params, &b.trial) == nil && b.trial.Sources != ""
 }
 
 // IsCloseUp reports whether the chart is a close-up.
@@ -142,7 +146,7 @@ func (b *leaseBuilder) longestBare() (client string, longest trace.Span) {
 	}
 	for i := range story.Beliefs {
 		x := &story.Beliefs[i]
-		for _, s := range x.Bare {
+		for _, s := range sliceutil.Where(x.Bare, b.overlaps) {
 			for _, pause := range story.Pauses {
 				if pause.Actor == x.Actor && pause.From < s.To && pause.To > s.From {
 					try(x.Actor, s.From, pause.From)
