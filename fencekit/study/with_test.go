@@ -60,7 +60,8 @@ func wantCells(t *testing.T, what any, got, want Table, without ...string) {
 func TestTheCheckAsAPostureOfOnesOwnEqualsTheCheck(t *testing.T) {
 	testenv.Slow(t)
 	for _, set := range settings {
-		words := append([]string{"margin=1s,0s,250ms,300ms,4s", "trials=40", "rows=trials"}, set...)
+		// Faults get no automatic warm-up.
+		words := append([]string{"margin=1s,0s,250ms,300ms,4s", "warm-up=30s", "trials=40", "rows=trials"}, set...)
 		want := Sweep(append(words, "postures=fencing,check,check+fencing")...)
 		for _, m := range []Model{With(mine), With(mine, destroyed), With(mine, noFaults)} {
 			got := m.Sweep(append(words, "postures=fencing,mine,mine+fencing")...)

@@ -32,7 +32,7 @@ func TestEveryLeaseCommandFinishesLongHolds(t *testing.T) {
 			t.Errorf("%s: want %q in the caption with --end cut, and only then", line, label)
 		}
 		// With so few grants, failovers lose most tokens. Finishing the holds does not repair that.
-		if strings.Count(r.Errors, "horizon") > strings.Count(r.Errors, "failovers lose tokens") {
+		if strings.Count(r.Errors, "horizon") > strings.Count(r.Errors, "no warm-up may be long enough") {
 			t.Errorf("%s: %s", line, r.Errors)
 		}
 	}

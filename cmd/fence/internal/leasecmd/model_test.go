@@ -143,7 +143,7 @@ func TestWhichColumnOfARecordingIsSaid(t *testing.T) {
 		"to use the other, write file(two.csv,gc_ms)"
 	for args, want := range map[string]string{
 		"compare --pause file(stamps.csv)": "pause file(stamps.csv,pause_ms). " +
-			"The rate of pauses is the default one; ",
+			"The rate of pauses is the default one. ",
 		"compare --pause file(two.csv)":                                  two,
 		"compare --params p.yaml":                                        two,
 		"grid --postures check --vary pause=file(two.csv),1s":            two,
