@@ -49,6 +49,8 @@ type Reader struct {
 	// yield such lines, and always yields those at the beginning and the end of the file. It is fastest if all have 7
 	// bytes or more.
 	Phrases []string
+	// Words are further phrases, such as levels. They do not count as the start of a longer word or as a field's name.
+	Words []string
 	// Messages is for a caller that looks for phrases in a program's messages. Every table or JSON document with times
 	// is then read record by record, and a record that is no envelope is yielded as a line of JSON for
 	// [Reader.Record]. No-break spaces become spaces. The prefixes of grep and pdsh, a mail's quote marks and line
@@ -99,7 +101,7 @@ func (r *Reader) lines(file io.Reader, size sizes) iter.Seq2[Line, error] {
 			text = &plainSpaces{in: bufio.NewReader(text)}
 		}
 		f := reading{sizes: size, count: &r.Count, source: &source{text: text}, opener: opener{reader: r, yield: yield}}
-		err = f.read(r.Phrases)
+		err = f.read()
 		f.flush()
 		if err != nil && !f.stopped {
 			yield(Line{}, err)
@@ -120,7 +122,7 @@ type reading struct {
 // sniffed is how much of a file's beginning decides its form.
 const sniffed = 64 << 10
 
-func (f *reading) read(phrases []string) error {
+func (f *reading) read() error {
 	f.in = bufio.NewReaderSize(f.source, 4*sniffed)
 	head, _ := f.in.Peek(sniffed) // the source repeats its error
 	if bytes.IndexByte(head, '\n') < 0 && bytes.IndexByte(bytes.TrimSuffix(head, []byte("\r")), '\r') >= 0 {
@@ -128,7 +130,7 @@ func (f *reading) read(phrases []string) error {
 		head, _ = f.in.Peek(f.in.Buffered())
 		returnsToFeeds(head)
 	}
-	f.formatHints, f.finder = formatHintsOf(head), newFinder(phrases, head)
+	f.formatHints, f.finder = formatHintsOf(head), newFinder(f.reader.Phrases, f.reader.Words, head)
 	if form, ok := f.documentOf(head); ok {
 		return f.document(form)
 	}

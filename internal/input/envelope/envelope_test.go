@@ -38,6 +38,11 @@ var examples = [][2]string{
 	{`{"status":"success","data":{"result":[{"stream":{"pod":"a"},"values":[["1772445600123456789","x\\"]]},` + "\n" +
 		`{"stream":{"pod":"b"},"values":[["1772445600123456789","\"]"]]}]}}`, "1 a " + nanos + ` x\;2 b ` + nanos +
 		` "]`},
+	{"2026-03-02 10:00:00\t" + `{"n":1}`, `1  2026-03-02T10:00:00 {"n":1}`},
+	{"[2026/03/02 10:00:00.123]  I0302 10:00:00 x", "1  2026-03-02T10:00:00.123 I0302 10:00:00 x"},
+	{milli + "\t" + `{"n":1}`, "1  " + milli + ` {"n":1}`},
+	{"Mar 2, 2026 @ 10:00:00.123 " + `{"n":1}`, `1  2026-03-02T10:00:00.123 {"n":1}`},
+	{"2026-03-02 10:00:00 got " + `{"n":1}`, `1   2026-03-02 10:00:00 got {"n":1}`},
 	{"1772445600123\t" + milli + "\tx", "1  " + milli + " x"},
 	{`[{"line":"x","timestamp":"1772445600123456789","fields":{"pod":"a"}}]`, "1 a " + nanos + " x"},
 	{`"labels","Time","Line","tsNs"` + "\n" + `"{""pod"":""a""}",1,x,1772445600123456789`, "2 a " + nanos + " x"},
@@ -222,5 +227,18 @@ func BenchmarkLines(b *testing.B) {
 				}
 			}
 		})
+	}
+}
+
+func TestWordsCountOnlyAsWholeValues(t *testing.T) {
+	f := newFinder([]string{"a phrase"}, []string{"error"}, nil)
+	for line, want := range map[string]bool{
+		`{"level":"error"}`: true, `{\"level\":\"error\"}`: true, "[ERROR] x": true, "level=error": true,
+		"TypeError: x": true, `"error": "x"`: true,
+		`{"errors":0}`: false, `{"error":null}`: false, `{\"error\":null}`: false, "error=nil": false,
+	} {
+		if got := f.mayMatch([]byte(line)); got != want {
+			t.Errorf("%s: got %v, want %v", line, got, want)
+		}
 	}
 }

@@ -21,6 +21,7 @@ type finder struct {
 type place struct {
 	phrase string
 	offset int
+	isWord bool // see Reader.Words
 }
 
 const (
@@ -35,7 +36,7 @@ func slot(text []byte) uint16 {
 }
 
 // newFinder returns nil if no line can be passed over. It picks the grams that are rarest in the sample.
-func newFinder(phrases []string, sample []byte) *finder {
+func newFinder(phrases, words []string, sample []byte) *finder {
 	if len(phrases) == 0 {
 		return nil
 	}
@@ -45,7 +46,7 @@ func newFinder(phrases []string, sample []byte) *finder {
 	for _, phrase := range phrases {
 		sought = append(sought, neverEscaped(phrase))
 	}
-	shortest := len(slices.MinFunc(sought, byLength))
+	shortest := len(slices.MinFunc(slices.Concat(sought, words), byLength))
 	if shortest < gram {
 		return nil
 	}
@@ -55,7 +56,10 @@ func newFinder(phrases []string, sample []byte) *finder {
 		seen[slot(sample[i:])]++
 	}
 	for _, phrase := range sought {
-		f.add(phrase, seen)
+		f.add(place{phrase: phrase}, seen)
+	}
+	for _, word := range words {
+		f.add(place{phrase: word, isWord: true}, seen)
 	}
 	return f
 }
@@ -70,8 +74,8 @@ func neverEscaped(phrase string) string {
 	return slices.MaxFunc(append(parts, ""), byLength)
 }
 
-func (f *finder) add(phrase string, seen []int32) {
-	text, best, least := []byte(phrase), 0, int32(-1)
+func (f *finder) add(p place, seen []int32) {
+	text, best, least := []byte(p.phrase), 0, int32(-1)
 	for first := 0; first+f.stride-1+gram <= len(text); first++ {
 		var sum int32
 		for i := range f.stride {
@@ -81,13 +85,13 @@ func (f *finder) add(phrase string, seen []int32) {
 			best, least = first, sum
 		}
 	}
-	for offset := best; offset < best+f.stride; offset++ {
-		list := &f.slots[slot(text[offset:])]
+	for p.offset = best; p.offset < best+f.stride; p.offset++ {
+		list := &f.slots[slot(text[p.offset:])]
 		if *list == 0 {
 			f.places = append(f.places, nil)
 			*list = uint32(len(f.places))
 		}
-		f.places[*list-1] = append(f.places[*list-1], place{phrase, offset})
+		f.places[*list-1] = append(f.places[*list-1], p)
 	}
 }
 
@@ -96,7 +100,8 @@ func (f *finder) index(text []byte) int {
 	for i := f.next(text, 0); i >= 0; i = f.next(text, i+f.stride) {
 		for _, p := range f.places[f.slots[slot(text[i:])]-1] {
 			start := i - p.offset
-			if start >= 0 && beginsWith(text[start:], p.phrase) && !isWhole(text[:start], p.phrase) {
+			if start >= 0 && beginsWith(text[start:], p.phrase) && !isWhole(text[:start], p.phrase) &&
+				(!p.isWord || endsWord(text[start+len(p.phrase):])) {
 				return start
 			}
 		}
@@ -127,6 +132,16 @@ func beginsWith(text []byte, phrase string) bool {
 		}
 	}
 	return true
+}
+
+// endsWord reports whether the text before rest is a whole word, and no key as in error=nil or "error":null.
+func endsWord(rest []byte) bool {
+	if len(rest) > 0 && (isLetter(rest[0]) || rest[0] == '_' || rest[0] == '=') {
+		return false
+	}
+	unquoted := bytes.TrimLeft(rest, `\"`)
+	isKey := len(unquoted) < len(rest) && len(unquoted) > 1 && unquoted[0] == ':' && unquoted[1] > ' '
+	return !isKey
 }
 
 // isWhole reports whether what was found is Docker's mark, but not behind a piece.

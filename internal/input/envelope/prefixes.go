@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"strconv"
 	"strings"
+
+	"fence/internal/input/timestamp"
 )
 
 // prefix reads an envelope that stands before the text. Like the other methods of layer, it changes nothing if there is
@@ -13,13 +15,13 @@ func (l *layer) prefix(text string, h formatHints) bool {
 	case text == "":
 		return false
 	case text[0] == '[':
-		return l.kubectl(text)
+		return l.kubectl(text) || l.viewer(text)
 	case text[0] == '<':
 		return l.priority(text)
 	case isDigit(text[0]):
-		return l.stamped(text, h) || l.grafana(text) || l.unixJournal(text)
+		return l.stamped(text, h) || l.grafana(text) || l.unixJournal(text) || l.viewer(text)
 	}
-	return l.oldSyslog(text) || l.fullJournal(text) || !h.columns && l.compose(text)
+	return l.oldSyslog(text) || l.fullJournal(text) || !h.columns && l.compose(text) || l.viewer(text)
 }
 
 // kubectl reads "[pod/NAME/CONTAINER] ".
@@ -150,6 +152,23 @@ func (l *layer) grafana(text string) bool {
 		l.time, l.text = stamp, rest
 	}
 	return ok
+}
+
+// viewer reads a date and time in any spelling, which a log viewer has put before a whole line.
+func (l *layer) viewer(text string) bool {
+	const shortest, longest = len("May 6 10:12:40"), len("Wednesday, September 30, 2026 10:12:40.123456789 +00:00")
+	for i := shortest; i < min(len(text), longest); i++ {
+		if text[i] != ' ' && text[i] != '\t' || !beginsLine(text[i+1:]) {
+			continue
+		}
+		stamp := strings.Trim(text[:i], "[] \t")
+		if _, err := timestamp.Parse(stamp); err != nil {
+			return false
+		}
+		l.time, l.text = normalTime(stamp), text[i+1:]
+		return true
+	}
+	return false
 }
 
 // beginsLine reports whether a text begins as a whole line of a log does: with JSON, a stamp or an uptime.
