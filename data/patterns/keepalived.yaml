@@ -35,6 +35,7 @@ rivals: # only a master sends adverts
   - Received advert with higher priority
   - Received higher prio advert
   - Received advert from {rival} with lower priority
+  - Received * lower prio* forcing new election
 
 stalls:
   holder silent:
@@ -79,6 +80,7 @@ recovers:
     - '({lock}): tracked file {check} leaving FAULT state'
   leader unheard:
     - ({lock}) Backup received priority 0 advertisement
+    - ({lock}) received lower priority * advert from * discarding # it hears the master, and is about to preempt it
 hints:
   leader unheard: # these adverts may also come from another cluster with the same virtual_router_id
     - line: ({lock})* received an invalid passwd

@@ -33,7 +33,7 @@ settings:
   - 'Adjusted session timeout ms: {lease:ms}' # Curator
 suspensions:
   - line: 'State change: SUSPENDED'
-    means: Curator's LeaderLatch and LeaderSelector give up the leadership in such a gap by default.
+    means: By default, Curator's LeaderLatch gives up the leadership in such a gap. For LeaderSelector, its listener decides.
 stalls:
   holder silent:
     - We slept {took} instead of {planned}, this is likely due to # HBase

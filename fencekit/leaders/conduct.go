@@ -169,6 +169,11 @@ func (d diagnosis) byIntrusion() bool {
 	if _, hasRejected := d.rejection(t); hasRejected || d.isExpectedTakeover(t) {
 		return false
 	}
+	if d.mayHavePreempted(t) {
+		d.askForEarlierLines(fmt.Sprintf("%s gave way %s after it took over (%s). It had not heard the leader, or it "+
+			"had preempted that host.", t.Host, spoken(t.To-t.From), last.Place()), first, last)
+		return true
+	}
 	d.describeIntrusion(t)
 	d.conclude(Unheard, false, fmt.Sprintf("%s took over because it had not heard the leader for a lease or more%s. "+
 		"It gave way %s later, when it heard the leader again (%s). Unless that host had stopped meanwhile, both led.",
@@ -176,12 +181,30 @@ func (d diagnosis) byIntrusion() bool {
 	return true
 }
 
-// intruder returns the term that may have begun by mistake. A later term of the same host is another incident.
+// intruder returns the term that may have begun by mistake. After a loss, the next term counts only if a rival began it
+// by about that time. Otherwise it is another incident, or it may be the older of the two.
 func (d diagnosis) intruder() *Term {
-	if d.To == nil || d.To.Host == d.a.Host && d.a.Ending == Lost {
+	next := d.To
+	if next == nil || d.a.Ending == Lost && (next.Host == d.a.Host || !next.Acquired || next.From-d.a.To > d.lease) {
 		return d.a
 	}
-	return d.To
+	return next
+}
+
+// mayHavePreempted reports whether a log begins too late to show why t's host took over. That does not matter if the
+// rival led throughout: the terms overlap, or t was too short for the rival to be elected again.
+func (d diagnosis) mayHavePreempted(t *Term) bool {
+	_, isAnnounced := d.announcement(t)
+	return !isAnnounced && !d.logCovers(t.Host, t.From-d.lease) && d.Between != Overlap && t.To-t.From > d.lease
+}
+
+// announcement returns the line in which t's host announced its takeover.
+func (d diagnosis) announcement(t *Term) (trace.Event, bool) {
+	earlier := d.leadingUpTo(t, d.log.Events[t.First], d.lease)
+	if n := len(earlier); n > 0 && roleOf(earlier[n-1]) == other {
+		return earlier[n-1], true
+	}
+	return trace.Event{}, false
 }
 
 // gaveWayWithin reports whether t's host took over, and yielded to a named rival within the given time.
@@ -189,13 +212,13 @@ func (s *Story) gaveWayWithin(t *Term, longest time.Duration) bool {
 	return t.Acquired && t.Ending == Lost && s.log.Events[t.Last].First("rival") != "" && t.To-t.From <= longest
 }
 
-// describeIntrusion cites the line that led to the takeover, and sets the headline if the change ends the term.
+// describeIntrusion cites the line that led to the takeover, and sets the headline if the change ends the term and
+// shows no overlap.
 func (d diagnosis) describeIntrusion(t *Term) {
-	earlier := d.leadingUpTo(t, d.log.Events[t.First], lastWords)
-	if n := len(earlier); n > 0 && roleOf(earlier[n-1]) == other && t.From-earlier[n-1].At <= d.lease {
-		d.Evidence = append(d.Evidence, earlier[n-1].Seq)
+	if e, found := d.announcement(t); found {
+		d.Evidence = append(d.Evidence, e.Seq)
 	}
-	if t == d.a {
+	if t == d.a && d.Between != Overlap {
 		d.setHeadline(fmt.Sprintf("%s took over %s at %s, and gave way to %s at %s.", t.Host, t.Lock, d.When(t.From),
 			d.log.Events[t.Last].First("rival"), d.When(t.To)))
 	}

@@ -73,6 +73,7 @@ func (s *Story) check() {
 		s.checkMentions(l)
 		s.checkRivalsHeard(l)
 		s.checkDemotions(l)
+		s.checkFailures(l)
 		s.checkLosses(l)
 		s.checkRivals(l)
 	}

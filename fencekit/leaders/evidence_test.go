@@ -126,7 +126,7 @@ func TestNoExcerptGivesAFalseCause(t *testing.T) {
 		"consul-partition/consul-2":       {leaders.Unreachable},
 		"etcd-json-sigstop/cp-1":          {leaders.Silent},
 		"etcd-text-slow-disk/etcd-3":      {leaders.SlowDisk},
-		"keepalived-script-weight/lb-1":   {leaders.Unhealthy, leaders.Outvoted},
+		"keepalived-script-weight/lb-1":   {leaders.Unhealthy},
 		"vault-sigstop/vault-0":           {leaders.Silent},
 		"zookeeper-partition/billing-1":   {leaders.Unreachable},
 		"zookeeper-server-down/billing-1": {leaders.Unreachable},
@@ -183,6 +183,7 @@ const (
 	deposed   = " I | raft: raft.node: a1 lost leader a1 at term 4"
 	refused   = " error retrieving resource lock n/l: client rate limiter Wait returned an error: rate: Wait(n=1) " +
 		"would exceed context deadline"
+	noAnswer  = " error retrieving resource lock n/l: Get x: context deadline exceeded"
 	noQuorum  = "10:30:00.001 [WARN] raft: failed to contact quorum of nodes, stepping down"
 	master    = "10:00:00 (VI_1) Entering MASTER STATE"
 	outranked = "10:30:00 (VI_1) Master received advert from 10.0.0.2 with higher priority 110, ours 100"
@@ -303,6 +304,14 @@ var excerpts = []struct{ name, want, log, beside string }{
 		"10:30:00 VRRP_Instance(VI_1) sending 0 priority"), ""},
 	{"a backup takes over for a moment", "leader unheard?",
 		dated("10:29:58 (VI_1) Entering MASTER STATE", outranked), ""},
+	{"a backup that announces its takeover", "leader unheard?",
+		dated("10:29:51 (VI_1) Receive advertisement timeout", "10:29:51 (VI_1) Entering MASTER STATE", outranked), ""},
+	{"a backup that preempts the master", "outvoted?", dated(
+		"10:29:50 (VI_1) received lower priority (70) advert from 10.0.0.2 - discarding",
+		"10:29:51 (VI_1) Entering MASTER STATE", outranked), ""},
+	{"a backup that may have preempted it", "unknown", dated("10:29:51 (VI_1) Entering MASTER STATE", outranked), ""},
+	{"only a higher priority", "unknown", dated(outranked), ""},
+	{"a higher priority after quiet minutes", "outvoted?", dated("10:20:00 Reloading", outranked), ""},
 	{"a backup that has just started", "outvoted?", dated("10:29:54 Starting VRRP child process",
 		"10:29:58 (VI_1) Entering MASTER STATE", outranked), ""},
 	{"a script that has recovered", "outvoted?", dated(master, "10:29:58 VRRP_Script(a) failed",
@@ -370,9 +379,14 @@ var excerpts = []struct{ name, want, log, beside string }{
 		`"Waited before sending request","delay":12.1,"reason":"client-side throttling"}` + "\n" +
 		dated("10:30:08"+loses), ""},
 	{"client-go's only timeout comes with the loss", "lock service unreachable?", dated("10:00:00"+acquires,
-		"10:30:00 error retrieving resource lock n/l: Get x: context deadline exceeded", "10:30:00"+loses), ""},
+		"10:30:00"+noAnswer, "10:30:00"+loses), ""},
 	{"client-go's requests fail for seconds", "lock service unreachable", dated("10:00:00"+acquires,
-		"10:29:55 error retrieving resource lock n/l: Get x: context deadline exceeded", "10:30:00"+loses), ""},
+		"10:29:55"+noAnswer, "10:30:00"+noAnswer, "10:30:00"+loses), ""},
+	{"client-go's only timeout comes seconds before the loss", "lock service unreachable?",
+		dated("10:29:58"+noAnswer, "10:30:00"+loses), ""},
+	{"JSON behind a viewer's time", "lock service unreachable?",
+		"2026-03-02 10:30:00\t" + `{"ts":1772447400.5,"msg":"` + noAnswer + `\n"}` + "\n" +
+			"2026-03-02 10:30:00\t" + `{"ts":1772447400.6,"msg":"failed to renew lease n/l: timed out\n"}` + "\n", ""},
 	{"only the last line", "unknown", dated("10:30:00 ERROR problem running manager: leader election lost"), ""},
 	{"etcd's log beside client-go's", "slow disk", dated("10:00:00.000"+acquires,
 		"10:30:07.000 Failed to update lock: etcdserver: request timed out", "10:30:12.000"+loses),
@@ -668,5 +682,15 @@ func TestAnOutageIncludesTheTimeInFailsafeMode(t *testing.T) {
 		"42 Demoting self (offline)")
 	if got := (files{"a": log}).tell(t, leaders.Reader{}).Changes[0].Because; dataIn(got) != "10:00:20 10:00:40" {
 		t.Errorf("got %s", got)
+	}
+}
+
+func TestBothMastersAreFoundWithOrWithoutTheirAcquisitions(t *testing.T) {
+	for name, logs := range unheardMasters() {
+		_, trimmed, _ := strings.Cut(logs["a"], "\n")
+		for seconds, text := range map[float64]string{9: logs["a"], 7: trimmed} {
+			s := files{"a": text, "b": logs["b"]}.tell(t, leaders.Reader{})
+			want{leaders.Overlap, seconds, leaders.Unheard, audit.Violated}.check(t, name, s)
+		}
 	}
 }

@@ -1,6 +1,11 @@
 package leaders
 
-import "strings"
+import (
+	"strings"
+	"time"
+
+	"fence/internal/input/envelope"
+)
 
 // IsHarmless reports whether the program of a change allows two leaders at once.
 func (s *Story) IsHarmless(c *Change) bool { return s.programOf(c.From).Harmless != "" }
@@ -18,4 +23,16 @@ const NoLineSaysWhy = noLineSaysWhy
 func (s *Story) ExplainsRenewal(c *Change) bool {
 	d := c.demotion()
 	return d != nil && strings.Contains(c.Headline+c.Because, s.lastRenewal(d))
+}
+
+// TimeOfDay returns the time in a line, and reports whether there is one.
+func TimeOfDay(line string) (time.Duration, bool) {
+	c, _ := messageOf(new(envelope.Reader), envelope.Line{Text: strings.TrimSpace(line)}).ownTime()
+	return c.Wall.Sub(c.Wall.Truncate(day)), !c.IsZero()
+}
+
+// CommonPeriod returns the period for which the verdict OK holds.
+func (s *Story) CommonPeriod() (from, to time.Duration) {
+	period := s.commonPeriod()
+	return period.from, period.to
 }

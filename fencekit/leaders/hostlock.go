@@ -23,6 +23,7 @@ type hostLockState struct {
 	owns      bool          // the previous line named its host as the owner
 	ownedAt   time.Duration // the last time that its host logged itself as the owner
 	idle      bool          // it has been seen without the lease, since the newest began
+	followed  bool          // it has asked for the lease, or said that it does not lead
 	overtaken bool          // a rival's term has begun since then
 	doubted   bool          // since its last renewal, its host has logged a failure, or the logged owner has changed
 	lease     time.Duration // the user's, the default of its program, or else longestRenewal
@@ -52,7 +53,8 @@ func (s *hostLockState) take(e, first trace.Event) (begun *Term) {
 		s.reopen()
 	}
 	shows := roleOf(e)
-	unseen := s.term == nil && !s.idle && e.First("guessed") == ""
+	// A leader that has been replaced names its successor before it logs the loss.
+	unseen := s.term == nil && (!s.idle || shows == loses && !s.followed) && e.First("guessed") == ""
 	switch {
 	case shows == acquires && !(s.open && s.isRepeat(e)):
 		s.replaced = nil
@@ -83,6 +85,7 @@ func (s *hostLockState) take(e, first trace.Event) (begun *Term) {
 		s.wordings = append(s.wordings[max(0, len(s.wordings)-mostWordings):], wordingOf(e))
 	}
 	leader := e.First("leader")
+	s.followed = s.followed || shows == asks || shows == follows
 	s.idle = s.idle || shows == asks || shows == follows || !s.open && leader != "" && leader != e.Actor
 	return begun
 }
@@ -183,7 +186,8 @@ func (s *hostLockState) carryOn(e trace.Event) {
 	case shows == lapses:
 		t.To, t.Last, t.lapse = e.At, e.Seq, e.Seq
 		t.inferExtensions(e.At)
-	case shows == acquires, shows != other && !t.renews: // who tries to renew still takes itself for the leader
+	case shows == acquires, shows == acts,
+		shows != other && !t.renews: // a host that tries to renew still takes itself for the leader
 		t.To, t.Last = e.At, e.Seq
 	}
 }

@@ -2,16 +2,32 @@ package leaders
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"fence/fencekit/trace"
 	"fence/internal/display"
 )
 
-// errorPhrases select the lines in the middle of a large file that may be errors. The levels of klog and JSON are
-// missing, since a phrase below seven bytes would slow the search.
-var errorPhrases = []string{" error ", " error:", "error: ", "[error]", "=error ", "exception"}
+// errorMarks returns phrases and words of which every line that [findError] accepts has one, so that no error is passed
+// over in a large file.
+func errorMarks() (phrases, words []string) {
+	for _, level := range slices.Sorted(maps.Keys(isErrorLevel)) {
+		if isErrorLevel[level] {
+			words = append(words, level)
+		}
+	}
+	phrases = []string{"exception"}
+	// klog's level is one letter before the date, and a phrase must be literal.
+	const leapYear = 2000
+	for date := time.Date(leapYear, 1, 1, 0, 0, 0, 0, time.UTC); date.Year() == leapYear; date = date.Add(day) {
+		monthAndDay := date.Format("0102 ")
+		phrases = append(phrases, "E"+monthAndDay, "F"+monthAndDay)
+	}
+	return phrases, words
+}
 
 // isErrorLevel has the levels of loggers.
 var isErrorLevel = map[string]bool{"trace": false, "debug": false, "info": false, "notice": false, "warn": false,

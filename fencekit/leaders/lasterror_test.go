@@ -43,18 +43,29 @@ func TestAnUnexplainedLossQuotesTheLastError(t *testing.T) {
 }
 
 func TestTheLevelDecidesWhatIsAnError(t *testing.T) {
+	filler := strings.Repeat(strings.Repeat("x", 999)+"\n", 400) // more than the ends that are always read
 	for line, want := range map[string]bool{
-		"E0309 10:06:29.000000 1 a.go:1] x509: certificate has expired":           true,
-		"I0309 10:06:29.000000 1 a.go:1] finished with no error at all":           false,
-		`{"level":"error","ts":"2026-03-09T10:06:29Z","msg":"token expired"}`:     true,
-		`{"level":"info","ts":"2026-03-09T10:06:29Z","msg":"ERROR count is low"}`: false,
-		"2026-03-09T10:06:29Z\terror\ttoken expired":                              true,
-		"2026-03-09T10:06:29Z INFO last error: none":                              false,
-		"2026-03-09T10:06:29Z no error at all":                                    false,
+		"E0309 10:06:29.000000 1 a.go:1] x509: certificate has expired":             true,
+		"I0309 10:06:29.000000 1 a.go:1] finished with no error at all":             false,
+		`{"level":"error","ts":"2026-03-09T10:06:29Z","msg":"token expired"}`:       true,
+		`{"level":"info","ts":"2026-03-09T10:06:29Z","msg":"ERROR count is low"}`:   false,
+		"2026-03-09T10:06:29Z\terror\ttoken expired":                                true,
+		"2026-03-09T10:06:29Z INFO last error: none":                                false,
+		"2026-03-09T10:06:29Z no error at all":                                      false,
+		"F0309 10:06:29.000000 1 a.go:1] too many open files":                       true,
+		`{"severity":"CRITICAL","ts":"2026-03-09T10:06:29Z","msg":"token expired"}`: true,
+		`time="2026-03-09T10:06:29Z" level=fatal msg="token expired"`:               true,
+		"2026-03-09T10:06:29Z [SEVERE] token expired":                               true,
+		"2026-03-09T10:06:29Z panic: token expired":                                 true,
+		"2026-03-09T10:06:29Z TypeError: token expired":                             true,
 	} {
 		log := "I0309 10:00:00.000000" + acquires + line + "\nI0309 10:06:30.001000" + loses
 		if s := (files{"a": log}).tell(t, leaders.Reader{}); slices.Contains(cited(s), "a.log:2") != want {
 			t.Errorf("%s: want a quote: %v, got %s", line, want, explanation(s))
+		}
+		s := files{"a": filler + log + filler}.tell(t, leaders.Reader{})
+		if slices.Contains(cited(s), "a.log:402") != want {
+			t.Errorf("%s in a large file: want a quote: %v, got %s", line, want, explanation(s))
 		}
 	}
 }

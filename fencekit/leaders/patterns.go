@@ -285,6 +285,8 @@ func compile(shows role, text string) (pattern, error) {
 		case name == "{lock}" && last && strings.HasSuffix(fixed[i], " "): // the line may name it in a field instead
 			before := strings.TrimSuffix(fixed[i], " ")
 			form += regexp.QuoteMeta(before) + wordEdge(before) + `(?: (?P<lock>[^\s={]+)(?: |$))?`
+		case name == "*" && strings.HasSuffix(fixed[i], " ") && strings.HasPrefix(fixed[i+1], " "): // or no word at all
+			form += regexp.QuoteMeta(strings.TrimSuffix(fixed[i], " ")) + `(?: .*?)?`
 		case last, i == 0 && fixed[0] == "":
 			form += regexp.QuoteMeta(fixed[i]) + expressions[1]
 		default:

@@ -334,7 +334,7 @@ func (s *hostLockState) withPlainRole(e trace.Event) (_ trace.Event, matters boo
 	case holds:
 		return as(acquires), !s.open
 	case acts:
-		return e, s.term == nil && !s.demoted // such a line may be logged just after the loss
+		return e, s.open || s.term == nil && !s.demoted // such a line may be logged just after the loss
 	case demoted:
 		s.demoted = true
 		return as(loses), s.open

@@ -17,7 +17,7 @@ const longestDelay = 5 * time.Minute
 func (s *Story) findReruns() {
 	schedules := map[string]schedule{}
 	for _, c := range s.Changes {
-		if c.Cause != Clean || c.Between != Gap || c.From.Host == c.To.Host || !c.From.Acquired || !s.runsJobs(c.From) {
+		if c.Cause != Clean || c.Between != Gap || c.From.Host == c.To.Host || !s.runsJobs(c.From) {
 			continue
 		}
 		plan, known := schedules[c.From.Lock]
@@ -25,8 +25,15 @@ func (s *Story) findReruns() {
 			plan = s.scheduleOf(s.lockOf[c.From.Lock])
 			schedules[c.From.Lock] = plan
 		}
-		if plan.isOneTick(c.To.From - c.From.From) {
+		switch apart := c.To.From - c.From.From; {
+		case c.From.Acquired && plan.isOneTick(apart):
 			s.explainRerun(c, plan)
+		case !c.From.Acquired && plan.mayBeOneTick(apart),
+			plan.single && plan.mayBeOneTick(apart) && !isMultiple(apart, time.Minute, time.Second):
+			c.Cause, c.Proven = Unknown, false
+			c.Because += " The logs are too short to show whether " + c.To.Host + " ran the job again for the same " +
+				"scheduled time."
+			c.Remedy = []string{"Add the lines of earlier runs of the job."}
 		}
 	}
 }
@@ -86,18 +93,25 @@ func offGrid(d, step time.Duration) time.Duration { return (d - d.Round(step)).A
 
 func isMost(part, all int) bool { return 4*part >= 3*all }
 
+// isMultiple reports whether a time is near a positive multiple of a step.
+func isMultiple(d, step, tolerance time.Duration) bool {
+	return d > step/2 && offGrid(d, step) < tolerance
+}
+
+// mayBeOneTick reports whether the schedule allows two runs of one tick to begin so far apart.
+func (p schedule) mayBeOneTick(apart time.Duration) bool {
+	// If n hosts take turns and log only their own runs, the true period is the nth part of what each one shows.
+	return apart <= longestDelay && (p.period == 0 || apart < p.period/time.Duration(2*p.hosts))
+}
+
 // isOneTick reports whether two runs that began some time apart belong to one tick.
 func (p schedule) isOneTick(apart time.Duration) bool {
-	isMultipleOf := func(step, tolerance time.Duration) bool {
-		return apart > step/2 && offGrid(apart, step) < tolerance
-	}
 	switch {
-	case apart > longestDelay || isMultipleOf(time.Minute, time.Second):
+	case !p.mayBeOneTick(apart) || isMultiple(apart, time.Minute, time.Second):
 		return false
 	case p.period > 0:
-		// If n hosts take turns and log only their own runs, the true period is the nth part of what each one shows.
-		return apart < p.period/time.Duration(2*p.hosts)
-	case isMultipleOf(time.Second, 100*time.Millisecond): // two ticks of a period of some seconds
+		return true
+	case isMultiple(apart, time.Second, 100*time.Millisecond): // two ticks of a period of some seconds
 		return false
 	}
 	return p.single && apart < time.Second || p.onMinute && apart < 10*time.Second

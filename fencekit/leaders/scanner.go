@@ -93,13 +93,15 @@ const (
 
 func newScanner(file, host string, programs []*Patterns, columns envelope.Columns) *scanner {
 	stallPhrases := new(recordings.StallFinder).Phrases()
+	errorPhrases, levels := errorMarks()
 	phrases := slices.Concat(stallPhrases, errorPhrases)
 	for _, p := range programs {
 		phrases = append(phrases, p.phrases()...)
 	}
 	return &scanner{file: file, host: host, programs: programs, byNames: map[[4]string]*source{},
 		collector: collector{stallPhrases: stallPhrases},
-		lines:     envelope.Reader{Phrases: sliceutil.Distinct(phrases), Messages: true, Columns: columns}}
+		lines: envelope.Reader{Phrases: sliceutil.Distinct(phrases), Words: levels, Messages: true,
+			Columns: columns}}
 }
 
 func (s *scanner) take(raw envelope.Line) error {

@@ -132,7 +132,7 @@ func termsOf(l *trace.Log, a *about) []*Term {
 			t.To = max(t.To, lasts[t.Host])
 		}
 	}
-	shorten(terms)
+	shorten(terms, states)
 	slices.SortStableFunc(terms, func(a, b *Term) int { return cmp.Compare(a.From, b.From) })
 	settle(terms)
 	return terms
@@ -147,8 +147,8 @@ func untilOf(e trace.Event) time.Duration {
 }
 
 // shorten takes back that a host has led since its first line, where it would then have led beside one that began no
-// later. It is likelier that its line of the takeover was filtered out.
-func shorten(terms []*Term) {
+// later. It is likelier that its line of the takeover was filtered out, unless the other's lease left no time for one.
+func shorten(terms []*Term, states map[hostLock]*hostLockState) {
 	sorted := slices.SortedStableFunc(slices.Values(terms), func(a, b *Term) int { return cmp.Compare(a.To, b.To) })
 	byEnd := sliceutil.GroupBy(sorted, func(t *Term) string { return t.Lock })
 	for _, t := range sliceutil.Where(terms, func(t *Term) bool { return t.sinceFirstLine }) {
@@ -157,7 +157,8 @@ func shorten(terms []*Term) {
 			return sort.Search(len(rivals), func(i int) bool { return rivals[i].To > at })
 		}
 		if slices.ContainsFunc(rivals[endsAfter(t.From):endsAfter(t.To)], func(u *Term) bool {
-			return u != t && (u.From <= t.From || u.sinceFirstLine)
+			isStillValid := u.renews && u.Ending == Leading && t.To-u.To < states[hostLock{u.Lock, u.Host}].lease
+			return u != t && !isStillValid && (u.From <= t.From || u.sinceFirstLine)
 		}) {
 			t.From, t.First = t.To, t.Last
 		}
