@@ -249,3 +249,10 @@ func TestQuestionsAtTheirLimits(t *testing.T) {
 		}
 	}
 }
+
+func TestABurstIsCountedAsFaultsAndAsOneIncident(t *testing.T) {
+	burst := year(40*second, times(5, 30*second)...)
+	if a := roughAdvice(t, "kubernetes", Question{Stops: burst}); a.LongPauses != 5 || a.Deciding != 1 {
+		t.Errorf("got %d pauses in %d incidents, want 5 in 1", a.LongPauses, a.Deciding)
+	}
+}
