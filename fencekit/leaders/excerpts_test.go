@@ -235,7 +235,11 @@ func (x excerpt) contradictionOf(part excerpt, c *leaders.Change) string {
 			return fmt.Sprintf("got %s, the whole has %s", c.Between, other.Between)
 		}
 	}
-	if c.Cause == leaders.Unknown {
+	// A double run is an incident of two terms, so an excerpt without the second omits it.
+	isOmitted := func(other *leaders.Change) bool {
+		return other.Cause == leaders.RanTwice && c.Cause == leaders.Clean && other.To != x.termOf(part, c.To)
+	}
+	if c.Cause == leaders.Unknown || slices.ContainsFunc(others, isOmitted) {
 		return ""
 	}
 	i := slices.IndexFunc(others, func(other *leaders.Change) bool { return other.Cause == c.Cause })
