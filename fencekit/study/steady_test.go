@@ -18,7 +18,8 @@ import (
 	"fence/internal/testenv"
 )
 
-// testdata/steady.csv holds the rates that the independent simulator testdata/steady.c measures in very long runs.
+// testdata/steady.csv holds the rates of an independent simulator, which was written in C from the manual alone. It
+// makes one very long run for each setting, drops a warm-up, and takes its standard errors from 40 batches.
 
 // A steadySetting holds the arguments of a sweep, and the rates that it should find.
 type steadySetting struct {
