@@ -19,6 +19,11 @@ import (
 // BenchmarkAudit runs the program on one core, on a million events of several shapes. A shape is a few lines that are
 // repeated; their arguments are the time, a later time, a number that rises, that number below 100,000, and two random
 // ones below it.
+//
+// Logs of grants have higher limits. An audit keeps every event and every hold in memory, because its report may cite
+// any of them. In a log of grants each line starts a hold, while a healthy hold has three to five lines. For a workers'
+// CSV file, Fence also adds begins, ends and expiries, so 10⁶ grants become 3.9 million events. An event takes about
+// 100 bytes before its fields, and its type is part of the released API.
 func BenchmarkAudit(b *testing.B) {
 	const turn = "%[1]d|svc|grant|lock=L to=WHO token=%[3]d until=%[2]d\n%[1]d|WHO|begin|lock=L\n"
 	const writes = "%[1]d|S|applied|id=w%[3]d by=WHO obj=x token=%[3]d\n"

@@ -12,6 +12,10 @@ import (
 
 // BenchmarkAuditOfNoise runs the program on 1 GB with 1,000 lines that matter, beside grep -E for the phrases of those
 // lines and the others that the built-in patterns need.
+//
+// Of the lines that resemble evidence, such as GC pauses, only the longest and the latest are stored. Every line with
+// an error's level is parsed. CSV and JSON exports are slower, because they must be parsed whole. The time is linear in
+// the number of hosts.
 func BenchmarkAuditOfNoise(b *testing.B) {
 	const phrases = "attempting to acquire leader lease|successfully (acquired|renewed) lease|failed to renew lease|" +
 		"[Ll]eader ?election lost|error retrieving resource lock|Failed to update (lock|lease)|Requested to terminate|" +
