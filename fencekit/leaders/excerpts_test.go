@@ -14,6 +14,7 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/leaders"
+	"fence/internal/golden"
 	"fence/internal/testenv"
 )
 
@@ -347,17 +348,22 @@ func TestNoExcerptContradictsTheWhole(t *testing.T) {
 		most = math.MaxInt
 	}
 	var tried, explained int
+	var counts strings.Builder
 	all := incidents(t)
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		t.Run(name, func(t *testing.T) {
 			n, withCause := checkExcerpts(t, incidentOf(all[name]), most)
 			tried += n
 			explained += withCause
+			fmt.Fprintf(&counts, "%s: %d of %d\n", name, withCause, n)
 		})
 	}
 	t.Logf("%d of %d excerpts name a cause", explained, tried)
 	// About a fifth do. An audit that gave up would never contradict anything.
 	if explained < tried/8 {
 		t.Errorf("only %d of %d excerpts name a cause", explained, tried)
+	}
+	if most == 100 { // this shows which incident has lost causes
+		golden.Check(t, "testdata/golden/excerpts-with-causes.txt", counts.String())
 	}
 }
