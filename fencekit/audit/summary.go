@@ -35,6 +35,10 @@ func (s *Story) summarise() {
 	if holds := s.sayHolds(); holds != "" {
 		say("%s", holds)
 	}
+	if warmUp := h.log.Header.WarmUp(); warmUp > 0 {
+		say("The first %s are the trial's warm-up, whose holds the following numbers and the counters omit.",
+			timetext.RoundedUp(warmUp))
+	}
 	if h.counts[bothHeld] > 0 {
 		say("%s", h.sayOverlaps())
 	}
@@ -96,8 +100,12 @@ func (s *Story) sayHolds() string {
 
 // sayWrites counts the writes that did damage.
 func (h *history) sayWrites(isConditional bool) string {
-	all := frame.Counted(sliceutil.Count(h.writes, func(w write) bool { return !w.copied }), "write")
-	unlocked, overwrote := h.counts[unlockedApplied], int64(sliceutil.Count(h.writes, h.overNewer))
+	writes, noun := h.writes, "write"
+	if h.log.Header.WarmUp() > 0 {
+		writes, noun = sliceutil.Where(writes, func(w write) bool { return w.counted }), "counted write"
+	}
+	all := frame.Counted(sliceutil.Count(writes, func(w write) bool { return !w.copied }), noun)
+	unlocked, overwrote := h.counts[unlockedApplied], int64(sliceutil.Count(writes, h.overNewer))
 	format := "Of %s, the store applied %s without a lease, and %s overwrote newer work."
 	isOpen := h.doubt != nil && h.doubt.open[unlockedApplied]+h.doubt.open[workDestroyed] != ""
 	if isOpen || isConditional {
@@ -375,6 +383,8 @@ func (h *history) verdictOn(w *write) string {
 		return strings.TrimSpace(h.writeAt(w.over).client.name + "'s write " + id)
 	}
 	switch {
+	case !w.counted && w.grant != nil && h.log.Events[w.grant.Seq].At < h.log.Header.WarmUp():
+		said += "; not counted, as its hold began in the warm-up"
 	case !w.counted:
 		said += "; not counted, as the run ends during its hold"
 	case w.is(workDestroyed):

@@ -176,11 +176,12 @@ func TestReadScheduleRefuses(t *testing.T) {
 			"the key \"margn\" is not allowed",
 
 		fields + "\n\"params\":\n{\"margin\":\"1s\",\n\"writes\":\"many\"},\"clients\":[]}": "line 4: ",
-		fields + `"\u0065xtra":1}`:   `line 1: the key "extra" is not allowed`,
-		fields + `"clients":"many"}`: `line 1: clients: found "many"; must be a list`,
-		`{"version":1.0}`:            "version: found 1.0; must be a whole number",
-		`{"params":{"clock":1}}`:     "clock: found 1; must be text",
-		`{"version":1,}`:             "trailing commas",
+		fields + `"\u0065xtra":1}`:      `line 1: the key "extra" is not allowed`,
+		fields + `"clients":"many"}`:    `line 1: clients: found "many"; must be a list`,
+		`{"version":1.0}`:               "version: found 1.0; must be a whole number",
+		`{"params":{"clock":1}}`:        "clock: found 1; must be text",
+		`{"params":{"warm-up":"auto"}}`: "must be a duration",
+		`{"version":1,}`:                "trailing commas",
 	} {
 		if _, err := ReadSchedule(strings.NewReader(text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%.90s: got %v, want an error that says %q", text, err, want)

@@ -5,6 +5,7 @@ package yamlfile
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -13,12 +14,14 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"fence/internal/input/textfile"
+	"fence/internal/jsonio"
 	"fence/internal/lazyregexp"
 	"fence/internal/textutil"
 )
 
 var (
 	tabIndent = lazyregexp.New(`(?m)^ *\t[ \t]*[^\s#]`)
+	jsonStart = lazyregexp.New(`\A\s*\{\s*"`)
 	// pastedBlanks are no-break spaces where YAML needs blanks. Elsewhere they are a part of the user's text.
 	pastedBlanks = lazyregexp.New(`(?m)^[ \x{a0}-]*(?:\w+:[ \x{a0}]+)?`)
 )
@@ -36,17 +39,27 @@ func Read(r io.Reader, limit int, needs string) (*yaml.Node, error) {
 	case errors.Is(err, io.EOF) || err == nil && len(doc.Content) == 0:
 		return nil, errors.New("the file is empty; must have " + needs)
 	case err != nil:
-		return nil, explain(string(text), err)
+		return nil, cmp.Or(jsonError(text), explain(string(text), err))
 	}
 	for {
 		switch err := d.Decode(&next); {
 		case errors.Is(err, io.EOF):
 			return doc.Content[0], nil
 		case err != nil || next.Content[0].Tag != "!!null":
-			return nil, fmt.Errorf("line %d: a second YAML document begins; the file must have only one",
+			second := fmt.Errorf("line %d: a second YAML document begins; the file must have only one",
 				max(next.Line, doc.Line))
+			return nil, cmp.Or(jsonError(text), second)
 		}
 	}
+}
+
+// jsonError returns the syntax error of a text that begins as JSON, which is a subset of YAML. For other texts it
+// returns nil.
+func jsonError(text []byte) error {
+	if !jsonStart.Match(text) || textutil.NotUTF8(string(text)) >= 0 {
+		return nil
+	}
+	return jsonio.WithLine(text, jsonio.Check(text))
 }
 
 // explain finds the likely cause of the parser's error.

@@ -1,10 +1,13 @@
 package yamlfile_test
 
 import (
+	"errors"
 	"fmt"
 	"strings"
+	"testing"
 
 	"fence/internal/input/yamlfile"
+	"fence/internal/jsonio"
 )
 
 func ExampleRead() {
@@ -24,4 +27,13 @@ func ExampleRead() {
 	// line 3: a second YAML document begins; the file must have only one
 	// the file is empty; must have a
 	// line 1: ``` is a Markdown code fence; keep only the YAML between the fences
+}
+
+func TestBrokenJSONGetsAnErrorAboutJSON(t *testing.T) {
+	for text, want := range map[string]int{`{"a":"1" "b":true}`: 9, `{"a":1}}`: 7} {
+		_, err := yamlfile.Read(strings.NewReader(text), 100, "a")
+		if e, ok := errors.AsType[*jsonio.Error](err); !ok || e.Offset != want {
+			t.Errorf("%s: got %v, want an error at offset %d", text, err, want)
+		}
+	}
 }
