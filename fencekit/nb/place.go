@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/janpfeifer/gonb/gonbui"
 	"github.com/janpfeifer/gonb/gonbui/protocol"
@@ -11,6 +12,7 @@ import (
 	"fence/fencekit/outfile"
 	"fence/internal/display"
 	"fence/internal/notebook/cellhooks"
+	"fence/internal/sliderhtml"
 )
 
 // place is where outputs go: the kernel, files, or a test.
@@ -46,11 +48,16 @@ func (kernel) display(b bundle, id string) error {
 	for mime, content := range b.data {
 		data[protocol.MIMEType(mime)] = content
 	}
-	if page, ok := b.data[htmlText].(string); ok && !b.foreign && display.HasMathDelimiter(page) {
+	if page, ok := b.data[htmlText].(string); ok && !b.foreign && mayBeTypeset(page) {
 		data[htmlText] = `<div class="` + display.NoMathJax + `">` + page + "</div>"
 	}
 	gonbui.SendData(&protocol.DisplayData{Data: data, Metadata: b.meta, DisplayID: id})
 	return gonbui.Error()
+}
+
+// mayBeTypeset reports whether MathJax may find a formula in a page. It skips frames and precomputed sliders.
+func mayBeTypeset(page string) bool {
+	return display.HasMathDelimiter(page) && !strings.HasPrefix(page, "<iframe") && !sliderhtml.IsWrapped([]byte(page))
 }
 
 func (kernel) sync() { gonbui.Sync() }
