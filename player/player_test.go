@@ -139,6 +139,14 @@ func TestPagesOfLogs(t *testing.T) {
 	}
 }
 
+func TestRareSamplingIsRefused(t *testing.T) {
+	e := fencekit.New()
+	e.Sampling = fencekit.RareSampling
+	if _, err := player.Lease(t.Context(), e); err == nil {
+		t.Error("got no error")
+	}
+}
+
 func TestOnlyAnUnobservedZeroHasAnUpperLimit(t *testing.T) {
 	e := fencekit.New()
 	e.Trials, e.Params.Lease, e.Params.WarmUp = 20, 10*time.Second, 0

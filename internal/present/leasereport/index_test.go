@@ -93,6 +93,23 @@ func TestSentencesFollowTheParameters(t *testing.T) {
 }
 
 // The page gets its counts by subtracting rows of a sweep. Following each write gives the same.
+func TestTradeOffGivesAnUnobservedZeroItsLimit(t *testing.T) {
+	r := introduced(t, func(p *lease.Params) { p.Lease = 10 * time.Second })
+	zeros := 0
+	for i := range r.intro.margins {
+		isZero := r.intro.atMargin(i).harmful == 0
+		if text := string(r.tradeOff(i)); strings.Contains(text, "upper limit") != isZero {
+			t.Errorf("margin %d: got %q", i, text)
+		}
+		if isZero {
+			zeros++
+		}
+	}
+	if zeros == 0 {
+		t.Error("every margin has damage")
+	}
+}
+
 func TestTradeOffCountsWhatTheWritesDo(t *testing.T) {
 	r := introduced(t, func(*lease.Params) {})
 	count := func(margin time.Duration) (goodAborted, destroyed int64) {

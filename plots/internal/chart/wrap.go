@@ -63,10 +63,12 @@ func WrapToLines(p *canvas.Renderer, style text.Style, name string, lines int, l
 			return wrapped
 		}
 	}
-	if wrapped := wrap(p, style, name, most); lineCount(wrapped) <= lines {
-		return wrapped
+	all := strings.Split(wrap(p, style, name, most), "\n")
+	if len(all) > lines { // the data would have no space left
+		all[lines-1] = canvas.Elide(style, strings.Join(all[lines-1:], " "), most)
+		all = all[:lines]
 	}
-	return canvas.Elide(style, name, least)
+	return strings.Join(all, "\n")
 }
 
 func lineCount(s string) int { return 1 + strings.Count(s, "\n") }

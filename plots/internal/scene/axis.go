@@ -154,7 +154,7 @@ func (c *Chart) name(l lane) string {
 // usual.
 func (c *Chart) wrapped(name string, size vg.Length, lines int, width vg.Length) string {
 	width = max(width, longestName*c.p.LabelSize)
-	return chart.WrapToLines(c.p, c.p.TextStyle(size, c.p.Ink), name, lines, width, 1.4*width)
+	return chart.WrapToLines(c.p, c.p.TextStyle(size, c.p.Ink), name, lines, width, max(1.4*width, 2*longestName*size))
 }
 
 // Briefly formats a duration with two or three digits and its unit.

@@ -50,7 +50,8 @@ func (s *seeker) find(m *model, e *fencekit.Experiment) error {
 	}
 	looked.Progress = m.a.Progress("trials")
 	found, err := fencekit.Pick(m.a.Ctx, looked, s.sought)
-	if err == nil && m.flags.Changed("posture") && !slices.Contains(found.Postures, e.Postures[0]) {
+	_, isUnseen := errors.AsType[*fencekit.NotSeen](err)
+	if m.flags.Changed("posture") && (isUnseen || err == nil && !slices.Contains(found.Postures, e.Postures[0])) {
 		own, ownErr := fencekit.PickUnder(m.a.Ctx, looked, s.sought, e.Postures[0])
 		if _, notSeen := errors.AsType[*fencekit.NotSeen](ownErr); !notSeen { // otherwise it shows the prevention
 			found, err = own, ownErr
