@@ -8,7 +8,7 @@ func (f Frame) Info() Frame {
 		ColumnOf("kind", f.cols, func(c Column) string { return c.Kind().String() }),
 		ColumnOf("present", f.cols, func(c Column) int64 { return int64(c.Len() - c.gaps()) }),
 		ColumnOf("missing", f.cols, func(c Column) int64 { return int64(c.gaps()) }),
-		ColumnOf("unit", f.cols, func(c Column) string { return c.Meta.Unit }),
+		ColumnOf("unit", f.cols, func(c Column) string { return c.metaWithUnit().Unit }),
 		ColumnOf("meaning", f.cols, func(c Column) string { return c.Meta.Meaning }),
 		ColumnOf("method", f.cols, func(c Column) string { return c.Meta.Method }),
 	}}
