@@ -26,7 +26,7 @@ func (q inquiry) advise() {
 		q.adviseOnFault("pause")
 	case q.Cause == SlowDisk:
 		q.adviseOnFault("outage")
-	case q.Cause == Unreachable:
+	case q.Cause == Unreachable && !q.mayBePause:
 		q.fault = q.diagnosis().outage()
 		q.adviseOnFault("outage")
 	}

@@ -13,6 +13,7 @@ func TestTheAdviseCommandHasADuration(t *testing.T) {
 	paused := logOf("0"+aLeads, "10"+aLeads, "55.1"+updateFails)
 	demoted := logOf("0"+aLeads, "20"+fails, "20.1 Demoting self (offline)", "35"+fails)
 	cutOff := func(timeout string) string { return logOf("0"+acquires, "300"+timedOut(timeout), "300"+loses) }
+	succeeds := logOf("1"+asks, "320"+acquires) // rules out a pause that outlasted the lease
 	recovers := logOf("1"+asks, "305"+timedOut("5s"), "320"+acquires)
 	for name, c := range map[string]struct {
 		a, b            string
@@ -32,14 +33,14 @@ func TestTheAdviseCommandHasADuration(t *testing.T) {
 		"both cut off":    {cutOff("5s"), recovers, 0, 0, "kubernetes --outages 32s"},
 		"no known start":  {cutOff(""), recovers, 0, 0, "kubernetes --outages 10s"},
 		"a given start":   {cutOff(""), recovers, 30, 20, "kubernetes --lease 30s --deadline 20s --outages 42s"},
-		"a guessed lease": {cutOff("15s"), "", 0, 0, "kubernetes --lease 45s --deadline 30s --outages 30s"},
+		"a guessed lease": {cutOff("15s"), succeeds, 0, 0, "kubernetes --lease 45s --deadline 30s --outages 30s"},
 		"a late exit": {cutOff("5s") + logOf("305 leader election lost"), logOf("1"+asks, "303"+acquires), 0, 0,
 			"kubernetes --client-option release-on-cancel --outages 10s"},
-		"a failed release": {cutOff("5s") + logOf("300.1 Failed to release lock: dial tcp"), "", 0, 0,
+		"a failed release": {cutOff("5s") + logOf("300.1 Failed to release lock: dial tcp"), succeeds, 0, 0,
 			"kubernetes --client-option release-on-cancel --outages 10s"},
 		"slow heartbeats": {logOf("0"+aLeads, "30"+aLeads, "60"+aLeads, "260"+updateFails), "", 120, 40,
 			"patroni --lease 2m --deadline 40s --retry 30s --pauses 3m20s"},
-		"OpenShift": {cutOff("1m47s"), "", 0, 0, "openshift --outages 1m47s"},
+		"OpenShift": {cutOff("1m47s"), succeeds, 0, 0, "openshift --outages 1m47s"},
 	} {
 		s := files{"a": c.a, "b": c.b}.tell(t, withSettings(c.lease, c.deadline))
 		if got := s.Worst(1)[0].Advise; got != "fence advise --preset "+c.want {

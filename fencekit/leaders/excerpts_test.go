@@ -227,13 +227,26 @@ func (x excerpt) sees(whole excerpt, c *leaders.Change) bool {
 	return max(x.ofDay(from), whole.ofDay(c.At)) < min(x.ofDay(to), whole.ofDay(c.At+c.Length))
 }
 
+func suggestsOffset(c *leaders.Change) bool {
+	return strings.Contains(strings.Join(c.Remedy, " "), "--offset")
+}
+
+func isLowerBound(c *leaders.Change) bool { return strings.HasPrefix(c.Spoken(), "at least") }
+
 // contradictionOf is like contradiction for one change.
 func (x excerpt) contradictionOf(part excerpt, c *leaders.Change) string {
+	if suggestsOffset(c) && !slices.ContainsFunc(x.Changes, suggestsOffset) {
+		return "the whole does not doubt the clocks"
+	}
 	others := x.counterparts(part, c)
 	for _, other := range others {
 		isSamePair := other.To != nil && other.To == x.termOf(part, c.To)
 		if isSamePair && c.Between != leaders.Unsure && other.Between != c.Between {
 			return fmt.Sprintf("got %s, the whole has %s", c.Between, other.Between)
+		}
+		isShorter := c.Between == leaders.Overlap && c.Length > 0 && c.Length < other.Length-time.Second
+		if isSamePair && isShorter && !isLowerBound(c) {
+			return fmt.Sprintf("got an overlap of %s, the whole has %s", c.Spoken(), other.Spoken())
 		}
 	}
 	// A double run is an incident of two terms, so an excerpt without the second omits it.
@@ -251,6 +264,8 @@ func (x excerpt) contradictionOf(part excerpt, c *leaders.Change) string {
 		return fmt.Sprintf("got %s, the whole has %s", c.Cause, others[0].Cause)
 	case c.Proven && !others[i].Proven:
 		return fmt.Sprintf("%s is proven, but not in the whole", c.Cause)
+	case strings.Contains(c.Advise, "--outages") && strings.Contains(others[i].Advise, "--pauses"):
+		return fmt.Sprintf("got %q, the whole has %q", c.Advise, others[i].Advise)
 	}
 	for _, remedy := range c.Remedy {
 		// The whole may add a figure at the end.
@@ -278,6 +293,7 @@ func incidents(t *testing.T) map[string]files {
 				job("09:01:00.200", taken)},
 	}
 	maps.Copy(all, unheardMasters())
+	all["k8s-late-failure"] = lateFailure()
 	for _, pattern := range []string{"../../data/elections/*", "../../data/losses/*", "testdata/losses/*"} {
 		folders, _ := filepath.Glob(pattern)
 		for _, folder := range folders {

@@ -137,3 +137,18 @@ func (s *Story) checkStrayExit(c *Change) *doubt {
 			exit.Actor, s.When(exit.At), exit.Place()),
 		"Give the whole log of " + exit.Actor + " as one file."}})
 }
+
+// unexplainedExit returns the exit of a host whose log has only failed requests before it. That is how a leader ends,
+// but a standby that is shut down during an outage may log the same.
+func (s *Story) unexplainedExit() (trace.Event, bool) {
+	for _, l := range s.locks {
+		for _, host := range l.hosts {
+			lines := s.lines[hostLock{l.lock, host}]
+			i := slices.IndexFunc(lines, func(e trace.Event) bool { return !isFailure(e) })
+			if i > 0 && roleOf(lines[i]) == exits && l.termsOf[host] == nil {
+				return lines[i], true
+			}
+		}
+	}
+	return trace.Event{}, false
+}
