@@ -65,7 +65,7 @@ func WrapToLines(p *canvas.Renderer, style text.Style, name string, lines int, l
 	}
 	all := strings.Split(wrap(p, style, name, most), "\n")
 	if len(all) > lines { // the data would have no space left
-		all[lines-1] = canvas.Elide(style, strings.Join(all[lines-1:], " "), most)
+		all[lines-1] = canvas.ElidePart(style, name, strings.Join(all[lines-1:], " "), most)
 		all = all[:lines]
 	}
 	return strings.Join(all, "\n")
