@@ -22,6 +22,7 @@ type history struct {
 	discards map[int]int // by applied event: the one that discarded it
 	clocked  bool        // events carry their actors' clocks, so a clock-step must not be added again
 	path     *codePath
+	warmUp   time.Duration // from the header, whose JSON is too slow to parse for each write
 	finished bool
 
 	tightest int           // the write or renewal with the least of its lease left, or none
@@ -108,7 +109,7 @@ func (h *history) start(a *auditor) {
 	*h = history{
 		auditor: a, writes: make([]write, 0, arrivals), holds: make([]*hold, 0, granted),
 		holdAt: make([]*hold, len(events)), tightest: none, clocked: clocked,
-		inFlight: map[string]*trace.Event{}, path: codePathOf(a.log.Header.Params),
+		inFlight: map[string]*trace.Event{}, path: codePathOf(a.log.Header.Params), warmUp: a.log.Header.WarmUp(),
 		looks: map[lookKey]look{}, opened: map[tokenKey]int{}, objectID: map[*object]int{}, discards: map[int]int{},
 	}
 	a.history, a.keep, a.undealt = h, maxTold, make([]*trace.Grant, 0, granted)

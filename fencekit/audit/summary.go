@@ -35,9 +35,9 @@ func (s *Story) summarise() {
 	if holds := s.sayHolds(); holds != "" {
 		say("%s", holds)
 	}
-	if warmUp := h.log.Header.WarmUp(); warmUp > 0 {
+	if h.warmUp > 0 {
 		say("The first %s are the trial's warm-up, whose holds the following numbers and the counters omit.",
-			timetext.RoundedUp(warmUp))
+			timetext.RoundedUp(h.warmUp))
 	}
 	if h.counts[bothHeld] > 0 {
 		say("%s", h.sayOverlaps())
@@ -101,7 +101,7 @@ func (s *Story) sayHolds() string {
 // sayWrites counts the writes that did damage.
 func (h *history) sayWrites(isConditional bool) string {
 	writes, noun := h.writes, "write"
-	if h.log.Header.WarmUp() > 0 {
+	if h.warmUp > 0 {
 		writes, noun = sliceutil.Where(writes, func(w write) bool { return w.counted }), "counted write"
 	}
 	all := frame.Counted(sliceutil.Count(writes, func(w write) bool { return !w.copied }), noun)
@@ -383,7 +383,7 @@ func (h *history) verdictOn(w *write) string {
 		return strings.TrimSpace(h.writeAt(w.over).client.name + "'s write " + id)
 	}
 	switch {
-	case !w.counted && w.grant != nil && h.log.Events[w.grant.Seq].At < h.log.Header.WarmUp():
+	case !w.counted && w.grant != nil && h.log.Events[w.grant.Seq].At < h.warmUp:
 		said += "; not counted, as its hold began in the warm-up"
 	case !w.counted:
 		said += "; not counted, as the run ends during its hold"
