@@ -46,7 +46,8 @@ func (f *Figure) letterCount() (n int) {
 func (o Layout) labelled(first int, figures []*Figure) (_ []*Figure, labels []string, err error) {
 	figures, labels = slices.Clone(figures), make([]string, len(figures))
 	for i, f := range figures {
-		switch n := f.letterCount(); {
+		n := f.letterCount()
+		switch {
 		case o.Unlettered:
 			labels[i] = o.position(i, len(figures))
 		case n == 1:
@@ -56,7 +57,7 @@ func (o Layout) labelled(first int, figures []*Figure) (_ []*Figure, labels []st
 				return nil, nil, err
 			}
 		}
-		first += f.letterCount()
+		first += n
 	}
 	return figures, labels, nil
 }

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"time"
 
-	"fence/internal/notebook/cellserver"
-
 	"github.com/janpfeifer/gonb/gonbui"
 	"github.com/janpfeifer/gonb/gonbui/protocol"
+
+	"fence/internal/notebook/cellserver"
 )
 
 // Interact shows controls, waits until the reader has chosen values, and returns them. Use it when the rest of the cell
