@@ -29,7 +29,7 @@ func ExampleCompare() {
 	f, err := fencekit.Compare(context.Background(), fencekit.New())
 	show(f, err, "posture", "sent", "aborted", "unlocked_applied", "work_destroyed", "both_held")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters; fence 0.8.0
+	// 150 trials (seeds 1 to 150) used default parameters; fence 0.9.0
 	// posture      sent  aborted  unlocked_applied  work_destroyed  both_held
 	// unprotected  3946        0              1144             662       1597
 	// check        2880     1066                78              15       1597
@@ -44,7 +44,7 @@ func ExampleCompare_intervals() {
 	show(f, err, "posture", "abort_pct", "abort_pct_low", "abort_pct_high", "work_destroyed_diff",
 		"work_destroyed_diff_low", "work_destroyed_diff_high")
 	// Output:
-	// 150 trials (seeds 1 to 150) used margin 500ms; fence 0.8.0
+	// 150 trials (seeds 1 to 150) used margin 500ms; fence 0.9.0
 	// posture        abort_pct  abort_pct_low  abort_pct_high  work_destroyed_diff  work_destroyed_diff_low  work_destroyed_diff_high
 	// unprotected         0.00            0.0          0.0760                    -                        -                         -
 	// check+fencing      36.77           35.3         38.2448               -4.413                   -4.622                    -4.204
@@ -56,7 +56,7 @@ func ExampleSources() {
 	f, err := fencekit.Sources(context.Background(), e)
 	show(f, err, "sources", "posture", "aborted", "unlocked_applied", "work_destroyed")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters; fence 0.8.0
+	// 150 trials (seeds 1 to 150) used default parameters; fence 0.9.0
 	// sources  posture      aborted  unlocked_applied  work_destroyed
 	// none     unprotected        0                 0               0
 	// none     check              0                 0               0
@@ -78,7 +78,7 @@ func ExampleMarginSweep() {
 	f, err := fencekit.MarginSweep(context.Background(), e, fencekit.DefaultMargins())
 	show(f, err, "margin_ms", "abort_pct", "unlocked_applied", "work_destroyed", "both_held")
 	// Output:
-	// 80 trials (seeds 1 to 80) used default parameters; fence 0.8.0
+	// 80 trials (seeds 1 to 80) used default parameters; fence 0.9.0
 	// margin_ms  abort_pct  unlocked_applied  work_destroyed  both_held
 	//         0      28.16                41               5        899
 	//       250      30.85                25               5        899
@@ -106,7 +106,7 @@ func ExampleDrift() {
 	}
 	fmt.Print(f)
 	// Output:
-	// 2,000 trials (seeds 1 to 2000) used default parameters; fence 0.8.0; every row sets its own sources, drift and margin
+	// 2,000 trials (seeds 1 to 2000) used default parameters; fence 0.9.0; every row sets its own sources, drift and margin
 	// sources       drift_ppm  margin_ms  aborted  sent_over
 	// pauses,drift     -10000          0    14568         13
 	// pauses,drift     -10000         31    14583          0
@@ -120,7 +120,7 @@ func ExampleFailover() {
 	f, err := fencekit.Failover(context.Background(), e)
 	show(f, err, "failover", "posture", "refused", "refused_live", "same_token", "work_destroyed")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters. Holds are counted after a warm-up of up to 150 s; fence 0.8.0
+	// 150 trials (seeds 1 to 150) used default parameters. Holds are counted after a warm-up of up to 150 s; fence 0.9.0
 	// failover   posture  refused  refused_live  same_token  work_destroyed
 	// none       fencing      709             0           0               0
 	// none       strict       709             0           0               0
@@ -136,7 +136,7 @@ func ExampleControl() {
 	f, err := fencekit.Control(context.Background(), e)
 	show(f, err, "posture", "trials", "seeds_differing", "schedules_differing", "both_held", "identical")
 	// Output:
-	// 240 trials (seeds 1 to 240) used default parameters; fence 0.8.0
+	// 240 trials (seeds 1 to 240) used default parameters; fence 0.9.0
 	// posture      trials  seeds_differing  schedules_differing  both_held  identical
 	// unprotected     240                0                    0       2572  true
 	// check           240                0                    0       2572  true
@@ -151,7 +151,7 @@ func ExampleGrid() {
 		fencekit.Axis{Name: "pause", Values: []string{"uniform(1s,17s)", "lognormal(20ms,1.2)"}})
 	show(f, err, "lease_ms", "pause", "posture", "abort_pct", "work_destroyed")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters. The rows differ in lease (3s, 10s) and pause (uniform(1s,17s), lognormal(20ms,1.2)). The work takes 390ms to 2.85s with a 3s lease and 1.3s to 9.5s with a 10s lease. Holds are counted after a warm-up of up to 75 s; fence 0.8.0
+	// 150 trials (seeds 1 to 150) used default parameters. The rows differ in lease (3s, 10s) and pause (uniform(1s,17s), lognormal(20ms,1.2)). The work takes 390ms to 2.85s with a 3s lease and 1.3s to 9.5s with a 10s lease. Holds are counted after a warm-up of up to 75 s; fence 0.9.0
 	// lease_ms  pause                posture  abort_pct  work_destroyed
 	//     3000  uniform(1s,17s)      check      27.0147              15
 	//     3000  lognormal(20ms,1.2)  check       0.0621               0
@@ -165,7 +165,7 @@ func ExampleTrials() {
 	f, err := fencekit.Trials(context.Background(), e)
 	show(f, err, "seed", "posture", "sent", "aborted", "work_destroyed", "refused")
 	// Output:
-	// 2 trials (seeds 1 to 2) used default parameters; fence 0.8.0
+	// 2 trials (seeds 1 to 2) used default parameters; fence 0.9.0
 	// seed  posture      sent  aborted  work_destroyed  refused
 	//    1  unprotected    27        0               4        0
 	//    1  check          23        4               0        0
@@ -196,7 +196,7 @@ func ExampleTop() {
 	f, err := fencekit.Top(context.Background(), e, lease.WorkDestroyed, 3)
 	show(f, err, "seed", "posture", "work_destroyed")
 	// Output:
-	// the 3 seeds with the highest work_destroyed; 1,000 trials (seeds 1 to 1000) used default parameters; fence 0.8.0
+	// the 3 seeds with the highest work_destroyed; 1,000 trials (seeds 1 to 1000) used default parameters; fence 0.9.0
 	// seed  posture      work_destroyed
 	//  239  unprotected               9
 	//  503  unprotected               9
@@ -245,7 +245,7 @@ func ExampleReplay() {
 	f, err := fencekit.Compare(context.Background(), e)
 	show(f, err, "posture", "sent", "aborted", "work_destroyed", "refused", "both_held_ms")
 	// Output:
-	// a replayed schedule, edited or made by hand, with the number 0. It used clients 2, horizon 20s; fence 0.8.0
+	// a replayed schedule, edited or made by hand, with the number 0. It used clients 2, horizon 20s; fence 0.9.0
 	// posture      sent  aborted  work_destroyed  refused  both_held_ms
 	// unprotected     2        0               1        0          1030
 	// check           1        1               0        0          1030

@@ -47,10 +47,10 @@ func TestPicturesAreWritten(t *testing.T) {
 			}
 			text, _, _ := strings.Cut(first["x."+format+".txt"], "\n\\caption{")
 			if made := "Made by: fence " + args + " -o x." + format + "\n"; !strings.HasSuffix(text, "\n\n"+made) ||
-				strings.Count(text, "\n\n") < 2 || !strings.Contains(text, "fence 0.8.0") {
+				strings.Count(text, "\n\n") < 2 || !strings.Contains(text, "fence 0.9.0") {
 				t.Errorf("%s: the text beside it: got\n%s", args, text)
 			}
-			if !strings.Contains(first["x."+format], "fence 0.8.0") {
+			if !strings.Contains(first["x."+format], "fence 0.9.0") {
 				t.Errorf("%s, %s: the metadata lack the version", args, format)
 			}
 			MustRun(t, command...)

@@ -115,7 +115,7 @@ func TestClaimsReadBackAsTheFrameThatTheyWere(t *testing.T) {
 		t.Fatal(err)
 	}
 	got, err := frame.ReadFile("x.csv")
-	if err != nil || !frame.Equal(got.WithCaption(""), want.WithCaption("")) || got.Caption() != "seed 1; fence 0.8.0" {
+	if err != nil || !frame.Equal(got.WithCaption(""), want.WithCaption("")) || got.Caption() != "seed 1; fence 0.9.0" {
 		t.Errorf("%v; got\n%v\nwant\n%v", err, got, want)
 	}
 	var meta map[string]any

@@ -32,7 +32,7 @@ func CheckPicture(format, content string) error {
 		d := xml.NewDecoder(strings.NewReader(content))
 		for {
 			if _, err := d.Token(); err == io.EOF {
-				return ContainsAll(content, "<svg ", "<text ", "key=\"Software\">fence 0.8.0<", "key=\"Parameters\">{",
+				return ContainsAll(content, "<svg ", "<text ", "key=\"Software\">fence 0.9.0<", "key=\"Parameters\">{",
 					"key=\"Seed\">")
 			} else if err != nil {
 				return err
@@ -41,7 +41,7 @@ func CheckPicture(format, content string) error {
 	case "pdf":
 		return ContainsAll(content, "%PDF-1.", "startxref", "%%EOF")
 	}
-	return ContainsAll(content, "%!PS-Adobe", "%%BoundingBox:", "%Description: ", "%Software: fence 0.8.0",
+	return ContainsAll(content, "%!PS-Adobe", "%%BoundingBox:", "%Description: ", "%Software: fence 0.9.0",
 		"\nshowpage\n")
 }
 

@@ -137,7 +137,7 @@ func TestTablesOfAReportReadBack(t *testing.T) {
 		f, err := frame.ReadFile(s.name + ".csv")
 		g, bad := frame.ReadFile(s.name + ".json")
 		if err != nil || bad != nil || !frame.Equal(f, g) || !strings.Contains(f.Caption(),
-			"fence 0.8.0") || f.Rows() == 0 {
+			"fence 0.9.0") || f.Rows() == 0 {
 			t.Errorf("%s: got %v, %v and the caption %q", s.name, err, bad, f.Caption())
 		}
 		if name, unit, ok := strings.Cut(units[s.name], " "); ok {
@@ -151,7 +151,7 @@ func TestTablesOfAReportReadBack(t *testing.T) {
 			Params           map[string]any
 		}
 		if err := json.Unmarshal([]byte(first[s.name+".json.meta.json"]),
-			&made); err != nil || made.Program != "fence 0.8.0" ||
+			&made); err != nil || made.Program != "fence 0.9.0" ||
 			made.Command != "fence report -o out" || made.Seed != 1 || (made.Params == nil) != (s.name == "claims") {
 			t.Errorf("%s: what made it: got %+v, %v", s.name, made, err)
 		}

@@ -70,7 +70,7 @@ func TestEveryCommandHasHelpWithExamples(t *testing.T) {
 			}
 		}
 	}
-	if got, want := MustRun(t, "version"), "fence 0.8.0, log format 1\n"; got != want {
+	if got, want := MustRun(t, "version"), "fence 0.9.0, log format 1\n"; got != want {
 		t.Errorf("version: got %q, want %q", got, want)
 	}
 	if got := MustRun(t); !strings.Contains(got, "\nFind out what happened in your system:\n  audit ") {
