@@ -227,6 +227,8 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 		{"run 0.7.0/head-start.log -f log", "0.7.0/head-start.log"},
 		{"lanes --schedule 0.8.0/rmw.json -f log", "0.8.0/rmw.log"},
 		{"compare --params 0.8.0/params.yaml --print-params", "0.8.0/params.yaml"},
+		{"lanes --schedule 0.9.0/warm.json -f log", "0.9.0/warm.log"},
+		{"compare --params 0.9.0/params.yaml --print-params", "0.9.0/params.yaml"},
 		{"snapshot solve 0.6.0/exercise.yaml -f csv", "0.6.0/exercise.csv"},
 	} {
 		got, want := MustRun(t, append(Words(c.args), "--quiet")...), ReadFile(t, c.want)
@@ -251,7 +253,7 @@ func TestReleasedLogsOpenWhole(t *testing.T) {
 		"application.ndjson", "election.log", "election.ndjson",
 		"0.4.0/finish.log", "0.4.0/rare.log", "0.4.0/leader.log", "0.4.0/unread.log", "0.5.0/system.log",
 		"0.6.0/leader.log", "0.6.0/bully.log", "0.6.0/raft.log", "0.6.0/downtime.log",
-		"0.7.0/head-start.log", "0.7.0/release.log", "0.8.0/rmw.log"}
+		"0.7.0/head-start.log", "0.7.0/release.log", "0.8.0/rmw.log", "0.9.0/warm.log"}
 	for _, file := range frame.Must(os.ReadDir("families")) {
 		names = append(names, "families/"+file.Name())
 	}

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+	"time"
 
 	"fence/fencekit/frame"
 	"fence/internal/evidence"
@@ -32,6 +33,8 @@ import (
 // auto-finished, the pilot chose to finish the holds. faults and ratio have the other new kinds of note.
 //
 // The folder 0.8.0 adds the notes of paired differences, and hints. styled.gob has every setting of Style.
+//
+// The folder 0.9.0 adds the automatic warm-up, which only the second row of warm has.
 const releasedFolder = "testdata/released"
 
 // TestReleasedTablesOpenWhole reads each table and saves it again. The values must be the same, and the new .meta.json
@@ -62,6 +65,10 @@ func releasedGob(t *testing.T, name string) (table Table) {
 
 // A gob also holds what Lanes needs to repeat a run: the arguments, the input files and the rule at the horizon.
 func TestReleasedGobsRepeatTheirRuns(t *testing.T) {
+	warmed := row(releasedGob(t, "0.9.0/warm"), 1).log(1).Header
+	if got := warmed.WarmUp(); got != 45*time.Second {
+		t.Errorf("the run of 0.9.0 has a warm-up of %v, want 45s", got)
+	}
 	table := releasedGob(t, "0.4.0/versus")
 	t.Chdir(filepath.Join(releasedFolder, "0.4.0"))
 	params := string(row(table, 3).log(1).Header.Params)
