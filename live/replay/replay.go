@@ -1,26 +1,3 @@
-// Package replay runs a schedule of the lease engine on a real lock service and a real store, and compares the result
-// with the simulation.
-//
-// A [Setup] describes the replay. [Supported] reports whether a schedule can be replayed, and [Shrink] reduces one that
-// fails.
-//
-// If steps were timed by the clock, a busy machine would run a different race each time. So the schedule gives only the
-// order of the steps, and each step waits for the previous one. The servers decide everything else: whether the lock is
-// free, which tokens are issued, and which writes are applied. A lease that expires in the schedule is short, and the
-// replay waits for it to expire. Every other lease is too long for any delay to end it. Clients are processes, a pause
-// is SIGSTOP, and the replay carries each client's write to the store.
-//
-// The counters grants, attempts and both_held therefore match the simulation whenever the service allows the schedule's
-// order. Times in the log are real. The schedule's durations, clock steps and drift are not reproduced, nor are races
-// between two requests inside a server.
-//
-// The stores fence with one UPDATE that is conditional on the token (SQLite, PostgreSQL), one transaction (etcd) or one
-// script (Redis).
-//
-// Redlock asks all its servers at once. When a majority has answered, it waits for the others for a twentieth of the
-// lease, as redsync does, but for at most 1 s. A stopped minority therefore only delays a request, and takes part again
-// when it resumes. It may keep a key that was released in the meantime, until that key expires. While a majority is
-// stopped, a request waits until it times out. Every server must answer at the start of a run.
 package replay
 
 import (
