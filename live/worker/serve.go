@@ -1,16 +1,3 @@
-// Package worker implements both ends of the line protocol between a replay and a lock client. [Start] runs a client,
-// and [Serve] is Fence's own.
-//
-// A client is a separate process, so that it can be paused without noticing and can be written in any language. It
-// reads one request per line from standard input, and writes one answer per line to standard output:
-//
-//	acquire MS   granted [TOKEN] MS | busy
-//	renew        renewed | lost
-//	write        send [TOKEN] | abort
-//	release      released | lost
-//
-// docs/reference/real-servers.md defines the requests and answers. A client runs with the user's permissions and is not
-// sandboxed.
 package worker
 
 import (
