@@ -1,11 +1,3 @@
-// Package linear checks histories of locks and registers for linearisability, using github.com/anishathalye/porcupine.
-//
-// A history is linearisable if each operation can be assigned an instant between its call and its return, such that a
-// sequential model accepts the operations in that order (Herlihy and Wing, 1990). [OfLog] extracts histories from a
-// lease log, [OfJepsen] extracts them from a Jepsen test, and [History.Check] checks one.
-//
-// The models check only safety, so a service that refuses everything passes. The problem is NP-complete, so a check may
-// end as Unknown.
 package linear
 
 import (
