@@ -48,7 +48,7 @@ func newTrial(spaces *backend.Ledger) *cobra.Command {
 		Long: `Trial starts COMMAND once for each client in a schedule, pauses it as scheduled, and checks that it
 follows the rules of a lock. If it breaks a rule, the schedule is shrunk and the exit code is 1. The client finds its
 server in FENCE_ADDRESS, and its schema or prefix in FENCE_SPACE. It answers each line of standard input with a line
-on standard output (in a checkout, "go doc -C live ./worker" defines them):
+on standard output (in a checkout, "go doc -C live ./worker" defines the protocol):
 
   acquire MS   granted [TOKEN] MS | busy
   renew        renewed | lost
