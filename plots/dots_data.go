@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"fence/internal/colname"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
@@ -38,7 +39,7 @@ func (t *table) counter(name string) dotCounter {
 		return c
 	}
 	col, _ := t.f.Column(column) // it was read
-	c.unit, c.method = canvas.Literal(col.Meta.Unit), canvas.Literal(col.Meta.Method)
+	c.unit, c.method = canvas.Literal(colname.Stated(col.Meta.Unit)), canvas.Literal(col.Meta.Method)
 	c.perTrial = strings.HasSuffix(column, perTrial)
 	switch {
 	case t.has(column+"_low") && t.has(column+"_high"):

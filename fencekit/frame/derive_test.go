@@ -66,9 +66,9 @@ func TestDeriveErrors(t *testing.T) {
 		if r.Index() < 2 {
 			return 0
 		}
-		return r.Float("i") + r.Float("rows")
+		return r.Float("s") + r.Float("rows")
 	})
-	wantError(t, err, `frame: derive "x": row 2: column "i" holds int64, not float64`)
+	wantError(t, err, `frame: derive "x": row 2: column "s" holds string, not float64`)
 	_, err = frame.Derive(f, "", func(r frame.Row) float64 { return 0 })
 	wantError(t, err, `frame: derive: column 6 has no name`)
 	_, err = frame.Map[int64, int64](f, "i", "x", nil)
@@ -127,5 +127,13 @@ func TestRowsOfManyColumns(t *testing.T) {
 	err := f.Each(func(r frame.Row) error { r.Int("d39"); return nil })
 	if err == nil {
 		t.Error("a wrong name is not found")
+	}
+}
+
+func TestFloatReadsIntegers(t *testing.T) {
+	f := frame.Must(frame.New(frame.Ints("n", []int64{3, 4}).WithMissing([]bool{false, true})))
+	f = frame.Must(frame.Derive(f, "half", func(r frame.Row) float64 { return r.Float("n") / 2 }))
+	if c := frame.Must(f.Column("half")); c.Text(0) != "1.5" || !c.Missing(1) {
+		t.Errorf("got\n%v", f)
 	}
 }

@@ -97,5 +97,5 @@ func (c Column) describedUnit() (unit string, size float64) {
 	case Bool:
 		return "share", 1
 	}
-	return c.Meta.Unit, 1
+	return c.statedUnit(), 1
 }

@@ -196,7 +196,7 @@ func (c Column) labelOf(i int) string {
 
 // title is the name of the column with its unit, where the name does not end in it.
 func (c Column) title() string {
-	name, unit := Printable(c.Name, false), Printable(c.Meta.Unit, false)
+	name, unit := Printable(c.Name, false), Printable(c.statedUnit(), false)
 	if unit == "" || strings.HasSuffix(name, "_"+unit) || unit == "%" && strings.HasSuffix(name, "_pct") {
 		return name
 	}
@@ -210,7 +210,7 @@ func (m *heatmap) text() string {
 		b.WriteString(strings.ReplaceAll(Printable(m.caption, true), "…", m.glyphs.ellipsis) + "\n")
 	}
 	head := Printable(m.value.Name, false)
-	if unit := m.value.Meta.Unit; unit != "" {
+	if unit := m.value.statedUnit(); unit != "" {
 		head += ", " + Printable(unit, false)
 	}
 	if m.value.Meta.Meaning != "" {
