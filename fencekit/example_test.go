@@ -3,12 +3,13 @@ package fencekit_test
 import (
 	"context"
 	"fmt"
-	"os"
+	"strings"
 	"time"
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/fencekit/trace"
 )
 
 // show prints some columns of a frame, however wide. An example that fails prints the error instead.
@@ -20,16 +21,21 @@ func show(f frame.Frame, err error, names ...string) {
 		fmt.Println(err)
 		return
 	}
-	if err := f.WriteText(os.Stdout); err != nil {
+	var text strings.Builder
+	if err := f.WriteText(&text); err != nil {
 		fmt.Println(err)
 	}
+	fmt.Print(withoutVersion(text.String()))
 }
+
+// withoutVersion removes Fence's version from a caption, so that the examples hold in every release.
+func withoutVersion(text string) string { return strings.ReplaceAll(text, "; "+trace.Program, "") }
 
 func ExampleCompare() {
 	f, err := fencekit.Compare(context.Background(), fencekit.New())
 	show(f, err, "posture", "sent", "aborted", "unlocked_applied", "work_destroyed", "both_held")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters; fence 0.9.0
+	// 150 trials (seeds 1 to 150) used default parameters
 	// posture      sent  aborted  unlocked_applied  work_destroyed  both_held
 	// unprotected  3946        0              1144             662       1597
 	// check        2880     1066                78              15       1597
@@ -44,7 +50,7 @@ func ExampleCompare_intervals() {
 	show(f, err, "posture", "abort_pct", "abort_pct_low", "abort_pct_high", "work_destroyed_diff",
 		"work_destroyed_diff_low", "work_destroyed_diff_high")
 	// Output:
-	// 150 trials (seeds 1 to 150) used margin 500ms; fence 0.9.0
+	// 150 trials (seeds 1 to 150) used margin 500ms
 	// posture        abort_pct  abort_pct_low  abort_pct_high  work_destroyed_diff  work_destroyed_diff_low  work_destroyed_diff_high
 	// unprotected         0.00            0.0          0.0760                    -                        -                         -
 	// check+fencing      36.77           35.3         38.2448               -4.413                   -4.622                    -4.204
@@ -56,7 +62,7 @@ func ExampleSources() {
 	f, err := fencekit.Sources(context.Background(), e)
 	show(f, err, "sources", "posture", "aborted", "unlocked_applied", "work_destroyed")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters; fence 0.9.0
+	// 150 trials (seeds 1 to 150) used default parameters
 	// sources  posture      aborted  unlocked_applied  work_destroyed
 	// none     unprotected        0                 0               0
 	// none     check              0                 0               0
@@ -78,7 +84,7 @@ func ExampleMarginSweep() {
 	f, err := fencekit.MarginSweep(context.Background(), e, fencekit.DefaultMargins())
 	show(f, err, "margin_ms", "abort_pct", "unlocked_applied", "work_destroyed", "both_held")
 	// Output:
-	// 80 trials (seeds 1 to 80) used default parameters; fence 0.9.0
+	// 80 trials (seeds 1 to 80) used default parameters
 	// margin_ms  abort_pct  unlocked_applied  work_destroyed  both_held
 	//         0      28.16                41               5        899
 	//       250      30.85                25               5        899
@@ -104,9 +110,9 @@ func ExampleDrift() {
 		fmt.Println(err)
 		return
 	}
-	fmt.Print(f)
+	fmt.Print(withoutVersion(f.String()))
 	// Output:
-	// 2,000 trials (seeds 1 to 2000) used default parameters; fence 0.9.0; every row sets its own sources, drift and margin
+	// 2,000 trials (seeds 1 to 2000) used default parameters; every row sets its own sources, drift and margin
 	// sources       drift_ppm  margin_ms  aborted  sent_over
 	// pauses,drift     -10000          0    14568         13
 	// pauses,drift     -10000         31    14583          0
@@ -120,7 +126,7 @@ func ExampleFailover() {
 	f, err := fencekit.Failover(context.Background(), e)
 	show(f, err, "failover", "posture", "refused", "refused_live", "same_token", "work_destroyed")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters. Holds are counted after a warm-up of up to 150 s; fence 0.9.0
+	// 150 trials (seeds 1 to 150) used default parameters. Holds are counted after a warm-up of up to 150 s
 	// failover   posture  refused  refused_live  same_token  work_destroyed
 	// none       fencing      709             0           0               0
 	// none       strict       709             0           0               0
@@ -136,7 +142,7 @@ func ExampleControl() {
 	f, err := fencekit.Control(context.Background(), e)
 	show(f, err, "posture", "trials", "seeds_differing", "schedules_differing", "both_held", "identical")
 	// Output:
-	// 240 trials (seeds 1 to 240) used default parameters; fence 0.9.0
+	// 240 trials (seeds 1 to 240) used default parameters
 	// posture      trials  seeds_differing  schedules_differing  both_held  identical
 	// unprotected     240                0                    0       2572  true
 	// check           240                0                    0       2572  true
@@ -151,7 +157,7 @@ func ExampleGrid() {
 		fencekit.Axis{Name: "pause", Values: []string{"uniform(1s,17s)", "lognormal(20ms,1.2)"}})
 	show(f, err, "lease_ms", "pause", "posture", "abort_pct", "work_destroyed")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters. The rows differ in lease (3s, 10s) and pause (uniform(1s,17s), lognormal(20ms,1.2)). The work takes 390ms to 2.85s with a 3s lease and 1.3s to 9.5s with a 10s lease. Holds are counted after a warm-up of up to 75 s; fence 0.9.0
+	// 150 trials (seeds 1 to 150) used default parameters. The rows differ in lease (3s, 10s) and pause (uniform(1s,17s), lognormal(20ms,1.2)). The work takes 390ms to 2.85s with a 3s lease and 1.3s to 9.5s with a 10s lease. Holds are counted after a warm-up of up to 75 s
 	// lease_ms  pause                posture  abort_pct  work_destroyed
 	//     3000  uniform(1s,17s)      check      27.0147              15
 	//     3000  lognormal(20ms,1.2)  check       0.0621               0
@@ -165,7 +171,7 @@ func ExampleTrials() {
 	f, err := fencekit.Trials(context.Background(), e)
 	show(f, err, "seed", "posture", "sent", "aborted", "work_destroyed", "refused")
 	// Output:
-	// 2 trials (seeds 1 to 2) used default parameters; fence 0.9.0
+	// 2 trials (seeds 1 to 2) used default parameters
 	// seed  posture      sent  aborted  work_destroyed  refused
 	//    1  unprotected    27        0               4        0
 	//    1  check          23        4               0        0
@@ -196,7 +202,7 @@ func ExampleTop() {
 	f, err := fencekit.Top(context.Background(), e, lease.WorkDestroyed, 3)
 	show(f, err, "seed", "posture", "work_destroyed")
 	// Output:
-	// the 3 seeds with the highest work_destroyed; 1,000 trials (seeds 1 to 1000) used default parameters; fence 0.9.0
+	// the 3 seeds with the highest work_destroyed; 1,000 trials (seeds 1 to 1000) used default parameters
 	// seed  posture      work_destroyed
 	//  239  unprotected               9
 	//  503  unprotected               9
@@ -245,7 +251,7 @@ func ExampleReplay() {
 	f, err := fencekit.Compare(context.Background(), e)
 	show(f, err, "posture", "sent", "aborted", "work_destroyed", "refused", "both_held_ms")
 	// Output:
-	// a replayed schedule, edited or made by hand, with the number 0. It used clients 2, horizon 20s; fence 0.9.0
+	// a replayed schedule, edited or made by hand, with the number 0. It used clients 2, horizon 20s
 	// posture      sent  aborted  work_destroyed  refused  both_held_ms
 	// unprotected     2        0               1        0          1030
 	// check           1        1               0        0          1030

@@ -20,7 +20,7 @@ func ExampleExchange() {
 	}
 	show(dial, err, "from_ms", "margin_ms", "more_aborted", "fewer_unlocked", "aborts_per_unlocked")
 	// Output:
-	// 80 trials (seeds 1 to 80) used default parameters; fence 0.9.0
+	// 80 trials (seeds 1 to 80) used default parameters
 	// from_ms  margin_ms  more_aborted  fewer_unlocked  aborts_per_unlocked
 	//       0        250            56              16                3.500
 	//     250        500           152               9               16.889

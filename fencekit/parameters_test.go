@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/lease"
+	"fence/fencekit/trace"
 )
 
 // keys returns the keys of a JSON object in their order.
@@ -151,13 +152,13 @@ func TestRangesOfOne(t *testing.T) {
 func TestDescribe(t *testing.T) {
 	e := fencekit.New()
 	e.Trials, e.Seed = 12000, 5
-	if got, want := e.Describe(), "12,000 trials (seeds 5 to 12004) used default parameters; fence 0.9.0"; got != want {
+	if got, want := e.Describe(), "12,000 trials (seeds 5 to 12004) used default parameters; "+trace.Program; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	e.Trials, e.Params.Lease, e.Params.ReadModifyWrite = 1, 2*time.Second, true
 	if got, want := e.Describe(),
 		"1 trial (seed 5) used lease 2s, rmw true. The work takes 260ms to 1.9s with a 2s lease. "+
-			"Holds are counted after a warm-up of 45 s; fence 0.9.0"; got != want {
+			"Holds are counted after a warm-up of 45 s; "+trace.Program; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	for _, c := range []struct{ name, value, want string }{
@@ -178,22 +179,23 @@ func TestDescribe(t *testing.T) {
 func TestDescribeSaysWhatIsReplayed(t *testing.T) {
 	p := lease.Default()
 	drawn := lease.Draw(&p, 7)
-	if e := fencekit.Replay(drawn); e.Describe() != "a replayed schedule, as seed 7 generates it; fence 0.9.0" {
+	if e := fencekit.Replay(drawn); e.Describe() != "a replayed schedule, as seed 7 generates it; "+trace.Program {
 		t.Errorf("as drawn: got %q", e.Describe())
 	}
 	turned := fencekit.Replay(drawn)
 	for _, c := range []struct {
 		lease, margin time.Duration
 		want          string
-	}{{3 * time.Second, time.Second, "as seed 7 generates it. It used margin 1s; fence 0.9.0"},
-		{time.Second, 0, "generated from seed 7 with other parameters. It used lease 1s; fence 0.9.0"}} {
+	}{{3 * time.Second, time.Second, "as seed 7 generates it. It used margin 1s; " + trace.Program},
+		{time.Second, 0, "generated from seed 7 with other parameters. It used lease 1s; " + trace.Program}} {
 		turned.Params.Lease, turned.Params.Margin = c.lease, c.margin
 		if got, want := turned.Describe(), "a replayed schedule, "+c.want; got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 	drawn.Clients[0].Attempts[0].Think++
-	if e := fencekit.Replay(drawn); e.Describe() != "a replayed schedule, edited or made by hand, with the number 7; fence 0.9.0" {
+	if e := fencekit.Replay(drawn); e.Describe() !=
+		"a replayed schedule, edited or made by hand, with the number 7; "+trace.Program {
 		t.Errorf("edited: got %q", e.Describe())
 	}
 	drawn.Params.Lease = 0 // nothing can be drawn under these

@@ -11,6 +11,7 @@ import (
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit"
+	"fence/fencekit/trace"
 	"fence/internal/testenv"
 )
 
@@ -145,7 +146,8 @@ func TestMetaSaysWhatMadeTheFile(t *testing.T) {
 	if err := json.Unmarshal([]byte(Files(t)["x.csv.meta.json"]), &meta); err != nil {
 		t.Fatal(err)
 	}
-	if meta.Command != "fence compare --trials 4 --seed 9 --lease 2s -o x.csv" || meta.Program != "fence 0.9.0" || meta.Seed != 9 || meta.Trials != 4 ||
+	if meta.Command != "fence compare --trials 4 --seed 9 --lease 2s -o x.csv" || meta.Program != trace.Program ||
+		meta.Seed != 9 || meta.Trials != 4 ||
 		len(meta.Postures) != 3 || meta.Params["lease"] != "2s" || meta.Params["end"] != "finish" ||
 		len(meta.Params) != len(fencekit.Parameters()) { // with end, and without a warm-up of 0
 		t.Errorf("got %+v", meta)

@@ -10,6 +10,7 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/fencekit/trace"
 	"fence/internal/experiment/sweepspec"
 	"fence/internal/testenv"
 	"fence/plots"
@@ -47,10 +48,10 @@ func TestPicturesAreWritten(t *testing.T) {
 			}
 			text, _, _ := strings.Cut(first["x."+format+".txt"], "\n\\caption{")
 			if made := "Made by: fence " + args + " -o x." + format + "\n"; !strings.HasSuffix(text, "\n\n"+made) ||
-				strings.Count(text, "\n\n") < 2 || !strings.Contains(text, "fence 0.9.0") {
+				strings.Count(text, "\n\n") < 2 || !strings.Contains(text, trace.Program) {
 				t.Errorf("%s: the text beside it: got\n%s", args, text)
 			}
-			if !strings.Contains(first["x."+format], "fence 0.9.0") {
+			if !strings.Contains(first["x."+format], trace.Program) {
 				t.Errorf("%s, %s: the metadata lack the version", args, format)
 			}
 			MustRun(t, command...)

@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/claims"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/fencekit/trace"
 	"fence/internal/testenv"
 )
 
@@ -115,7 +116,7 @@ func TestClaimsReadBackAsTheFrameThatTheyWere(t *testing.T) {
 		t.Fatal(err)
 	}
 	got, err := frame.ReadFile("x.csv")
-	if err != nil || !frame.Equal(got.WithCaption(""), want.WithCaption("")) || got.Caption() != "seed 1; fence 0.9.0" {
+	if err != nil || !frame.Equal(got.WithCaption(""), want.WithCaption("")) || got.Caption() != "seed 1; "+trace.Program {
 		t.Errorf("%v; got\n%v\nwant\n%v", err, got, want)
 	}
 	var meta map[string]any

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"fence/cmd/fence/internal/cli"
+	"fence/fencekit/trace"
 )
 
 // CheckPicture says what is wrong with a picture.
@@ -32,7 +33,7 @@ func CheckPicture(format, content string) error {
 		d := xml.NewDecoder(strings.NewReader(content))
 		for {
 			if _, err := d.Token(); err == io.EOF {
-				return ContainsAll(content, "<svg ", "<text ", "key=\"Software\">fence 0.9.0<", "key=\"Parameters\">{",
+				return ContainsAll(content, "<svg ", "<text ", "key=\"Software\">"+trace.Program+"<", "key=\"Parameters\">{",
 					"key=\"Seed\">")
 			} else if err != nil {
 				return err
@@ -41,7 +42,7 @@ func CheckPicture(format, content string) error {
 	case "pdf":
 		return ContainsAll(content, "%PDF-1.", "startxref", "%%EOF")
 	}
-	return ContainsAll(content, "%!PS-Adobe", "%%BoundingBox:", "%Description: ", "%Software: fence 0.9.0",
+	return ContainsAll(content, "%!PS-Adobe", "%%BoundingBox:", "%Description: ", "%Software: "+trace.Program,
 		"\nshowpage\n")
 }
 

@@ -18,6 +18,7 @@ import (
 	"fence/cmd/fence/internal/rootcmd"
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/trace"
 	"fence/internal/golden"
 	"fence/internal/testenv"
 	"fence/plots"
@@ -137,7 +138,7 @@ func TestTablesOfAReportReadBack(t *testing.T) {
 		f, err := frame.ReadFile(s.name + ".csv")
 		g, bad := frame.ReadFile(s.name + ".json")
 		if err != nil || bad != nil || !frame.Equal(f, g) || !strings.Contains(f.Caption(),
-			"fence 0.9.0") || f.Rows() == 0 {
+			trace.Program) || f.Rows() == 0 {
 			t.Errorf("%s: got %v, %v and the caption %q", s.name, err, bad, f.Caption())
 		}
 		if name, unit, ok := strings.Cut(units[s.name], " "); ok {
@@ -151,7 +152,7 @@ func TestTablesOfAReportReadBack(t *testing.T) {
 			Params           map[string]any
 		}
 		if err := json.Unmarshal([]byte(first[s.name+".json.meta.json"]),
-			&made); err != nil || made.Program != "fence 0.9.0" ||
+			&made); err != nil || made.Program != trace.Program ||
 			made.Command != "fence report -o out" || made.Seed != 1 || (made.Params == nil) != (s.name == "claims") {
 			t.Errorf("%s: what made it: got %+v, %v", s.name, made, err)
 		}

@@ -9,6 +9,7 @@ import (
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
 	"fence/cmd/fence/internal/rootcmd"
+	"fence/fencekit/trace"
 	"fence/internal/present/document"
 	"fence/internal/testenv"
 )
@@ -70,7 +71,7 @@ func TestEveryCommandHasHelpWithExamples(t *testing.T) {
 			}
 		}
 	}
-	if got, want := MustRun(t, "version"), "fence 0.9.0, log format 1\n"; got != want {
+	if got, want := MustRun(t, "version"), trace.Program+", log format 1\n"; got != want {
 		t.Errorf("version: got %q, want %q", got, want)
 	}
 	if got := MustRun(t); !strings.Contains(got, "\nFind out what happened in your system:\n  audit ") {
