@@ -1,6 +1,8 @@
 package study
 
 import (
+	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -13,6 +15,7 @@ import (
 	"fence/internal/input/infile"
 	"fence/internal/input/jsonobject"
 	"fence/internal/input/textfile"
+	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -43,6 +46,12 @@ func readNestedJSON(path string, refusal error) (f frame.Frame, remarks []string
 	}
 	rows, remarks := asRows(strings.TrimSpace(string(text)))
 	if rows == "" {
+		var first json.RawMessage
+		if json.NewDecoder(bytes.NewReader(text)).Decode(&first) != nil && bytes.HasPrefix(text, []byte("{")) {
+			// Package frame stops at the first list, which may come before the real mistake.
+			err := jsonio.WithLine(text, jsonio.Unmarshal(text, &first))
+			refusal = fmt.Errorf("study: Read: %s: %w", filepath.ToSlash(path), err)
+		}
 		nb.Check(fmt.Errorf("%w; %s", refusal, jsonShapes))
 	}
 	f, err = frame.ReadJSON(strings.NewReader(rows))

@@ -45,6 +45,7 @@ func TestAnotherShapeOfJSONNamesTheRightOne(t *testing.T) {
 	} {
 		refuses(t, `orient="records"`, func() { readJSONText(t, text) })
 	}
+	refuses(t, "line 2", func() { readJSONText(t, "{\"a\": [1,\nNaN]}") })
 }
 
 func FuzzJSONShapes(f *testing.F) {
