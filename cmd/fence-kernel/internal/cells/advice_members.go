@@ -135,20 +135,21 @@ func (p *program) adviseOnMember(selector *ast.SelectorExpr) string {
 
 // adviseOnStudyType gives the advice for a name that is no usual guess. It ends in the list of methods.
 func (p *program) adviseOnStudyType(t types.Type, operand, name string) string {
-	var advice string
-	get, hasFrame := p.memberLike(t, "Frame").(*types.Func)
-	switch {
-	case isNamed(t, "study.Record"):
+	if isNamed(t, "study.Record") {
 		return strings.ReplaceAll(cellAdvice, "$", operand)
-	case !hasFrame:
-	case p.memberLike(get.Signature().Results().At(0).Type(), name) != nil:
-		member := p.memberLike(get.Signature().Results().At(0).Type(), name)
+	}
+	get, hasFrame := p.memberLike(t, "Frame").(*types.Func)
+	if !hasFrame {
+		return listMethods(t)
+	}
+	if member := p.memberLike(get.Signature().Results().At(0).Type(), name); member != nil {
 		return fmt.Sprintf("Write %s.Frame().%[2]s. A frame needs the full names from %[1]s.Columns(), "+
 			"and study.From makes a table of it again.", operand, p.usageOf(member))
-	case !token.IsExported(name):
-		advice = fmt.Sprintf("For a column, write %s.Select(%q) or %[1]s.Floats(%[2]q). ", operand, name)
 	}
-	return advice + listMethods(t)
+	if !token.IsExported(name) {
+		return fmt.Sprintf("For a column, write %s.Select(%q) or %[1]s.Floats(%[2]q). %s", operand, name, listMethods(t))
+	}
+	return listMethods(t)
 }
 
 // adviseOnFunction gives the advice for a name that package study lacks.
