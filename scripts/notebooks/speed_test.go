@@ -3,6 +3,7 @@
 package notebooks
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -43,14 +44,17 @@ var speedCases = []speedCase{
 	{name: "label", cell: plotCell + ".Title(`#`)", python: "draw(t, '#')"},
 	{name: "sweep", cell: "study.Sweep(`margin=0s..2s/250ms`, `trials=1000`, `seed=#000`).Plot(`margin`, `abort_pct`)",
 		python: "[judge(w, p) for w in map(simulate, range(#000, #000 + 1000)) for p in range(3)]\ndraw(t, '#')"},
-	{name: "figure", cell: plotCell + ".Title(fmt.Sprint(#))", python: "draw(t, str(#))"},
+	// These two are chains of calls. Only literals in calls of Fence are not compiled, so each round is new code.
+	{name: "chain/figure", cell: plotCell + ".Title(fmt.Sprint(#))", python: "draw(t, str(#))"},
+	{name: "chain/table", cell: "t.Select(`abort_pct`).Caption(fmt.Sprint(#))", python: "t.head(x + #)"},
+	{name: "figure", cell: plotCell + ".Title(fmt.Sprint(x + #))", python: "draw(t, str(#))"},
 	{name: "table", cell: "t.Frame().Head(x + #)", python: "t.head(x + #)"},
 	{name: "plain", cell: "x + #", python: "x + #"},
 	{name: "loop",
 		cell:   "for i := range n { for k := range n { for j := range n { C[i*n+j] += A[i*n+k] * A[k*n+j] * # } } }",
 		python: "for i in range(n):\n for k in range(n):\n  for j in range(n): C[i*n+j] += A[i*n+k] * A[k*n+j] * #"},
 	// The rest fall back to go build.
-	{name: "environment/figure", before: "%env ROUND #", cell: plotCell + ".Title(fmt.Sprint(#))"},
+	{name: "environment/figure", before: "%env ROUND #", cell: plotCell + ".Title(fmt.Sprint(x + #))"},
 	{name: "environment/plain", before: "%env ROUND #", cell: "x + #"},
 	{name: "package", before: "!echo 'package lib; const N = #' > lib/lib.go", cell: "import \"lib\"\nx + lib.N + #"},
 	{name: "test", cell: "func TestX(*testing.T) { _ = x + # }\n%test"},
@@ -88,40 +92,41 @@ func (s *session) measure(before, cell string, round int) float64 {
 	return (cpuTime(s.pid) - start).Seconds()
 }
 
-// BenchmarkCells runs each cell in this kernel, in that of a release and in ipykernel in turn, and reports their CPU
-// seconds. FENCE_BASELINE is the folder that fence lab --setup-only prints for the release.
+// BenchmarkCells runs each cell in this kernel, in a baseline and in ipykernel in turn, and reports their CPU seconds.
+// The baseline is this kernel without the runner. To compare with a release instead, set FENCE_BASELINE to the folder
+// that its fence lab --setup-only prints.
 func BenchmarkCells(b *testing.B) {
-	baseline := os.Getenv("FENCE_BASELINE")
+	baseline := cmp.Or(os.Getenv("FENCE_BASELINE"), checkoutKernel)
 	peers, err := filepath.Abs(checkout + "/test/bench/peers")
-	if baseline == "" || err != nil {
-		b.Fatal("FENCE_BASELINE is not set", err)
+	if err != nil {
+		b.Fatal(err)
 	}
 	b.Setenv("PYTHONDONTWRITEBYTECODE", "1")
-	ours, released, python := startSession(b), startKernel(b, baseline, "fence"), startKernel(b, baseline, "python3")
+	ours, base, python := startSession(b), startKernel(b, baseline, "fence"), startKernel(b, baseline, "python3")
 	ours.run(cellCase{code: speedSetup})
-	released.run(cellCase{code: speedSetup})
+	base.run(cellCase{code: runnerOff}, cellCase{code: speedSetup})
 	python.run(cellCase{code: fmt.Sprintf(pythonSetup, peers)})
 	round := 0
 	for _, c := range speedCases {
 		b.Run(c.name, func(b *testing.B) {
-			next := func() (oursTime, releasedTime, pythonTime float64) {
+			next := func() (oursTime, baseTime, pythonTime float64) {
 				round++
 				if c.python != "" {
 					pythonTime = python.measure("", c.python, round)
 				}
-				return ours.measure(c.before, c.cell, round), released.measure(c.before, c.cell, round), pythonTime
+				return ours.measure(c.before, c.cell, round), base.measure(c.before, c.cell, round), pythonTime
 			}
 			next() // its imports may be new
-			var oursSum, releasedSum, pythonSum float64
+			var oursSum, baseSum, pythonSum float64
 			for b.Loop() {
-				oursTime, releasedTime, pythonTime := next()
-				oursSum, releasedSum, pythonSum = oursSum+oursTime, releasedSum+releasedTime, pythonSum+pythonTime
+				oursTime, baseTime, pythonTime := next()
+				oursSum, baseSum, pythonSum = oursSum+oursTime, baseSum+baseTime, pythonSum+pythonTime
 			}
 			b.ReportMetric(0, "ns/op")
 			b.ReportMetric(oursSum/float64(b.N), "cpu-s")
-			b.ReportMetric(releasedSum/float64(b.N), "released-s")
+			b.ReportMetric(baseSum/float64(b.N), "base-s")
 			b.ReportMetric(pythonSum/float64(b.N), "python-s")
-			b.ReportMetric(oursSum/releasedSum, "ratio")
+			b.ReportMetric(oursSum/baseSum, "ratio")
 		})
 	}
 }
@@ -133,7 +138,7 @@ func BenchmarkStoredValues(b *testing.B) {
 		own   = "study.With(study.Posture(`own`, func(c study.Client) bool { return c.Left > c.Margin }))"
 	)
 	for _, c := range []struct{ name, cell, setup, otherSetup string }{
-		{"own/cached", plotCell + ".Title(fmt.Sprint(#))", "t := " + own + sweep + "`postures=own`)",
+		{"own/cached", plotCell + ".Title(fmt.Sprint(t.Len() + #))", "t := " + own + sweep + "`postures=own`)",
 			"t := study" + sweep + "`postures=check`)"},
 		{"100MB/none", "x + #", "x, unused := 1, bytes.Repeat([]byte{1}, 100e6)", "x := 1"},
 	} {
