@@ -6,6 +6,7 @@ import (
 	"io"
 	"log"
 	"os"
+	"sync/atomic"
 
 	"golang.org/x/sys/unix"
 )
@@ -16,6 +17,7 @@ type stream struct{ fd, original, flags int }
 var (
 	streams   []stream // nil unless they are muted
 	logOutput io.Writer
+	isMuted   atomic.Bool
 )
 
 // mute sends all that the program prints to a file. An init function may have pointed os.Stdout, os.Stderr or package
@@ -41,9 +43,11 @@ func mute(path string) {
 	}
 	logOutput = log.Writer()
 	log.SetOutput(os.Stderr)
+	isMuted.Store(true)
 }
 
 func unmute() {
+	isMuted.Store(false)
 	log.SetOutput(logOutput)
 	for _, s := range streams {
 		Check(unix.Dup2(s.original, s.fd))

@@ -101,7 +101,7 @@ func collectSettings() {
 }
 
 // The other keys of the process state are environment variables, whose names cannot contain "=".
-const dirKey, logPrefixKey, logFlagsKey = "=dir", "=log prefix", "=log flags"
+const dirKey, logPrefixKey, logFlagsKey = store.DirKey, "=log prefix", "=log flags"
 
 // processState returns the settings of the process. The value of an environment variable begins with "=", so that an
 // empty one differs from a missing one.
@@ -117,7 +117,7 @@ func processState() map[string]string {
 
 var initialProcess, restoredProcess map[string]string
 
-// restoreProcess applies the changes of earlier cells, unless %env or %cd has overridden them since.
+// restoreProcess applies the changes of earlier cells. The kernel has removed those that %env or %cd has overridden.
 func restoreProcess() {
 	initialProcess = processState()
 	for key, change := range index().Process {
@@ -128,8 +128,6 @@ func restoreProcess() {
 		case key == logFlagsKey:
 			flags, _ := strconv.Atoi(change.To) // processState has written it
 			log.SetFlags(flags)
-		case initialProcess[key] != change.From:
-			delete(index().Process, key)
 		case key == dirKey:
 			err = os.Chdir(change.To)
 		case change.To == "":

@@ -243,7 +243,7 @@ func (r *resolver) body() string {
 		case i == len(r.own)-1 && len(results) > 0:
 			add(s, strings.Join(results, ", ")+" := ", results)
 			r.ending = r.showCalls(s, results)
-		case isExpression && len(r.resultsOf(e.X)) == 1:
+		case isExpression && len(r.resultsOf(e.X)) == 1 && !r.returnsError(e):
 			add(s, "_ = ", nil)
 		default:
 			add(s, "", s.Defines)
