@@ -78,8 +78,9 @@ func (c Control) check() error {
 	case !(c.lo < c.hi):
 		return fmt.Errorf("nb: interact: %s: from %s to %s: the minimum must be less than the maximum",
 			c.name, plain(c.lo), plain(c.hi))
-	case !(c.step > 0 && c.step <= c.hi-c.lo):
-		return fmt.Errorf("nb: interact: %s: step = %s: must be above 0 and at most %s", c.name, plain(c.step), plain(c.hi-c.lo))
+	case !(c.step > 0 && c.step <= (c.hi-c.lo)*(1+1e-9)): // 0.7 - 0.4 is a little below 0.3
+		return fmt.Errorf("nb: interact: %s: step = %s: must be above 0 and at most %.12g", c.name, plain(c.step),
+			c.hi-c.lo)
 	}
 	return c.accepts(c.initial)
 }

@@ -52,3 +52,12 @@ func TestDurationsComeBackToTheMicrosecond(t *testing.T) {
 		}
 	}
 }
+
+func TestAStepMayEqualTheRange(t *testing.T) {
+	if err := Slider("a", 0.4, 0.7, 0.3, 0.4).check(); err != nil {
+		t.Error(err)
+	}
+	if Slider("a", 0.4, 0.7, 0.31, 0.4).check() == nil {
+		t.Error("a step beyond the range is accepted")
+	}
+}

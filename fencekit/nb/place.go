@@ -1,6 +1,7 @@
 package nb
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -36,13 +37,17 @@ func newPlace() place {
 // kernel is the notebook's: what is displayed goes through its pipe.
 type kernel struct{}
 
-func (kernel) display(b bundle, id string) error {
+func (k kernel) display(b bundle, id string) error {
 	if cellhooks.Rebuilding.Load() {
 		return nil
 	}
 	if s := gathering.Load(); s != nil {
 		s.add(b, id)
 		return nil
+	}
+	if id == "" && b.needsTwoOutputs() {
+		live, still := b.split()
+		return cmp.Or(k.display(live, ""), k.display(still, ""))
 	}
 	data := make(map[protocol.MIMEType]any, len(b.data))
 	for mime, content := range b.data {
@@ -57,7 +62,9 @@ func (kernel) display(b bundle, id string) error {
 
 // mayBeTypeset reports whether MathJax may find a formula in a page. It skips frames and precomputed sliders.
 func mayBeTypeset(page string) bool {
-	return display.HasMathDelimiter(page) && !strings.HasPrefix(page, "<iframe") && !sliderhtml.IsWrapped([]byte(page))
+	return display.HasMathDelimiter(page) && !strings.HasPrefix(page, "<iframe") && !strings.HasPrefix(page,
+		liveStart) &&
+		!sliderhtml.IsWrapped([]byte(page))
 }
 
 func (kernel) sync() { gonbui.Sync() }

@@ -9,8 +9,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"fence/internal/sliderhtml"
 )
 
 // Two pictures count as the same if at most one pixel of so many differs by more than a shade: on another architecture an
@@ -87,17 +85,13 @@ func differences(a, b *Output) []string {
 	return found
 }
 
-// sliderPictures matches the packed states of sliders and the SVG of their first state.
-var sliderPictures = regexp.MustCompile(`data-swap-states="[^"]*"|src="data:image/svg\+xml;base64,[^"]*"`)
+// picturesInHTML matches the packed states of sliders, and the pictures in a slider or behind a player.
+var picturesInHTML = regexp.MustCompile(`data-swap-states="[^"]*"|src="data:image/(svg\+xml|png);base64,[^"]*"`)
 
 // withoutPicture returns a form of an output without the pictures in its HTML, whose bytes depend on how the
-// architecture rounds. The PNG of the output is compared instead.
+// architecture rounds. The PNG of the still picture is compared instead.
 func (o *Output) withoutPicture(mime string) string {
-	text := o.Data[mime]
-	if sliderhtml.IsWrapped([]byte(text)) {
-		return sliderPictures.ReplaceAllString(text, "")
-	}
-	return strings.Replace(text, strings.TrimSpace(o.Data[pngImage]), "", 1)
+	return picturesInHTML.ReplaceAllString(o.Data[mime], "")
 }
 
 // differs says where two texts part.

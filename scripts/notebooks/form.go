@@ -66,10 +66,14 @@ func (c *Cell) form(say func(string, ...any)) {
 		if o.Type == "stream" || o.Type == "error" {
 			continue
 		}
-		if o.Data[plainText] == "" {
+		still := o
+		if o.isLive() && j+1 < len(c.Outputs) {
+			still = c.Outputs[j+1]
+		}
+		if still.Data[plainText] == "" {
 			say("output %d has no %s", j+1, plainText)
 		}
-		if strings.Contains(o.Data[htmlText], "<iframe") && o.Data[pngImage] == "" {
+		if strings.Contains(o.Data[htmlText], "<iframe") && still.Data[pngImage] == "" {
 			say("output %d has a frame and no picture, for sites that remove frames", j+1)
 		}
 		for mime := range o.Data {
@@ -79,6 +83,9 @@ func (c *Cell) form(say func(string, ...any)) {
 		}
 	}
 }
+
+// isLive reports whether an output is a slider or a player, whose still picture is the next output.
+func (o Output) isLive() bool { return strings.HasPrefix(o.Data[htmlText], `<div class="fence-live `) }
 
 // imports says which packages of the module a cell imports that are not there.
 func (c *Cell) imports(dir string, say func(string, ...any)) {

@@ -15,8 +15,6 @@ import (
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
-
-	"fence/internal/sliderhtml"
 )
 
 // page is a notebook in a tab of the browser, with a kernel of its own.
@@ -160,8 +158,7 @@ func (p *page) stored() *Notebook {
 			page := o.Data[htmlText]
 			// GoNB takes its own script away only when the page answers.
 			script := strings.Contains(page, "<script") && !strings.Contains(page, "gonb_comm = {")
-			meant := strings.Contains(page, "fenceTweak(") || strings.HasPrefix(page, "<iframe") ||
-				sliderhtml.IsWrapped([]byte(page))
+			meant := strings.Contains(page, "fenceTweak(") || strings.HasPrefix(page, "<iframe") || o.isLive()
 			if (script || strings.Contains(page, "data-fence")) && !meant {
 				p.Errorf("cell %d: a script or a control is stored: %.200s", i, page)
 			}

@@ -3,6 +3,7 @@
 package notebooks
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -48,8 +49,12 @@ func TestBrowserSliders(t *testing.T) {
 				t.Fatal(err)
 			}
 			s.open(t, "untrusted").showsFirstState()
-			if f.name == classic.name {
-				p.worksAfterExport(filepath.Join(s.dir, "untrusted.ipynb"))
+			p.do(`window.onbeforeunload = null`)
+			p.await(`shutDown()`)
+			nbconvert := filepath.Join(filepath.Dir(f.path(t)), "jupyter-nbconvert")
+			p.worksAfterExport(nbconvert, filepath.Join(s.dir, "untrusted.ipynb"))
+			if f.name == lab.name {
+				p.isStillAfterSanitising(nbconvert, filepath.Join(s.dir, "untrusted.ipynb"))
 			}
 		})
 	}
@@ -82,6 +87,7 @@ func (p *page) exportsAfterReload() {
 func (p *page) pressesArrow(cell int, want string) {
 	p.Helper()
 	p.until(`area(%d).querySelector(".swap input")?.checkVisibility()`, cell)
+	p.until(stills+` === 0`, cell)
 	p.do(`area(%d).querySelector(".swap input").focus()`, cell)
 	if err := chromedp.Do(p.ctx, chromedp.KeyEvent(kb.ArrowUp)); err != nil { // Jupyter would go to the cell above
 		p.Fatal(err)
@@ -100,21 +106,40 @@ func (p *page) showsFirstState() {
 	}
 }
 
-// worksAfterExport converts a notebook as scripts/site.sh does, and opens the result as a file.
-func (p *page) worksAfterExport(notebook string) {
-	convert := exec.Command("jupyter", "nbconvert", "--to", "html", "--embed-images",
-		"--HTMLExporter.mathjax_url=", "--HTMLExporter.require_js_url=", notebook)
+// openExport converts a notebook as scripts/site.sh does, and opens the result as a file.
+func (p *page) openExport(nbconvert, notebook string, flags ...string) {
+	convert := exec.Command(nbconvert, append(flags, "--to", "html", "--embed-images", "--HTMLExporter.mathjax_url=",
+		"--HTMLExporter.require_js_url=", "--HTMLExporter.mermaid_js_url=", notebook)...)
 	if said, err := convert.CombinedOutput(); err != nil {
 		p.Fatalf("%v\n%s", err, said)
 	}
-	p.do(`window.onbeforeunload = null`)
-	p.await(`shutDown()`)
 	file := "file://" + strings.TrimSuffix(notebook, ".ipynb") + ".html"
 	if err := chromedp.Do(p.ctx, chromedp.Navigate(file)); err != nil {
 		p.Fatal(err)
 	}
 	p.do(`area = i => document.querySelectorAll(".jp-CodeCell")[i]`)
+}
+
+// stills counts the still pictures that a cell shows.
+const stills = `[...area(%d).querySelectorAll(".jp-RenderedImage img, .output_png img")]
+	.filter(i => i.checkVisibility()).length`
+
+func (p *page) worksAfterExport(nbconvert, notebook string) {
+	p.openExport(nbconvert, notebook)
 	p.pressesArrow(first, "lease 5s")
 	p.pressesArrow(second, "margin 50ms")
 	p.photograph("sliders-nbconvert")
+}
+
+// isStillAfterSanitising exports as JupyterLab does by default, which turns scripts into text.
+func (p *page) isStillAfterSanitising(nbconvert, notebook string) {
+	p.openExport(nbconvert, notebook, "--sanitize-html")
+	p.photograph("sliders-sanitised")
+	for cell := range withSliders {
+		p.until(stills+` === 1`, cell)
+		text := ask[string](p, fmt.Sprintf(`area(%d).querySelector(".jp-OutputArea").innerText`, cell))
+		if len(text) > 200 {
+			p.Errorf("cell %d shows %d bytes of text: %.300q", cell, len(text), text)
+		}
+	}
 }
