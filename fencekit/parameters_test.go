@@ -152,7 +152,8 @@ func TestRangesOfOne(t *testing.T) {
 func TestDescribe(t *testing.T) {
 	e := fencekit.New()
 	e.Trials, e.Seed = 12000, 5
-	if got, want := e.Describe(), "12,000 trials (seeds 5 to 12004) used default parameters; "+trace.Program; got != want {
+	const want = "12,000 trials (seeds 5 to 12004) used default parameters; " + trace.Program
+	if got := e.Describe(); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	e.Trials, e.Params.Lease, e.Params.ReadModifyWrite = 1, 2*time.Second, true

@@ -29,7 +29,8 @@ type listedPackage struct {
 }
 
 func listPackages(t *testing.T, args ...string) (all []listedPackage) {
-	output, err := testenv.Go(append([]string{"list", "-json=ImportPath,Dir,GoFiles,Deps,Standard"}, args...)...).Output()
+	args = append([]string{"list", "-json=ImportPath,Dir,GoFiles,Deps,Standard"}, args...)
+	output, err := testenv.Go(args...).Output()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,14 +105,14 @@ func effectsOf(code ast.Node) (effects []string) {
 
 // invisibleEffects are those that a chain cannot tell from their absence, by package. The key "" is for any package.
 var invisibleEffects = map[string][]string{
-	// The runner lacks the names of package audit; see also TestCallersOfAuditImportAllFamilies. A family is only compared
-	// with its own note.
+	// The runner lacks the names of package audit; see also TestCallersOfAuditImportAllFamilies. A family is only
+	// compared with its own note.
 	"":               {"Family.Register", "unmodified.Note"},
 	"fencekit/audit": {"enter"},
 	"fencekit/locks": {"Family.Bind ="},
 	// Every chain imports it.
 	"cmd/fence-kernel/stay": {"cellserver.Detach"},
-	// These serve only its own output. A chain has no names of package log, and only packages above nb use that.
+	// These serve only its own output. A chain has no names of package log, and only importers of nb print with it.
 	"fencekit/nb": {"gob.Register", "log.SetFlags", "endWith", "os.Getppid"},
 	// These apply only to values of the package that sets them.
 	"fencekit/trace":        {"display.Lanes ="},

@@ -54,7 +54,8 @@ func FuzzJSONShapes(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		var rows string
-		if got := mistake(func() { rows, _ = asRows(strings.TrimSpace(text)) }); strings.Contains(got, "runtime error") {
+		got := mistake(func() { rows, _ = asRows(strings.TrimSpace(text)) })
+		if strings.Contains(got, "runtime error") {
 			t.Fatal(got)
 		}
 		if rows != "" && !json.Valid([]byte(rows)) {

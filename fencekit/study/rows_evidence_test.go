@@ -39,7 +39,8 @@ func doubtedSweep(r *rand.Rand) (Table, map[string]rowEvidence) {
 		}
 		want[settingOf(row)] = e
 	}
-	s.f = s.f.WithNotes(func(row int) []frame.Note { return notes[row] }, "abort_pct", "abort_pct_low", "abort_pct_high")
+	s.f = s.f.WithNotes(func(row int) []frame.Note { return notes[row] }, "abort_pct", "abort_pct_low",
+		"abort_pct_high")
 	return s, want
 }
 

@@ -3,9 +3,12 @@
 package notebooks
 
 import (
+	"cmp"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"strings"
 	"testing"
 )
 
@@ -127,10 +130,55 @@ func TestLongClients(t *testing.T) {
 		filepath.Join(root, "scripts/notebooks/testdata/clients.py"), "-v")
 	cmd.Dir = t.TempDir()
 	cmd.Env = append(os.Environ(), "JUPYTER_PATH="+filepath.Join(root, ".jupyter"), "JUPYTER_CONFIG_DIR="+t.TempDir(),
-		"JUPYTER_DATA_DIR="+t.TempDir(), "FENCE_CACHE="+t.TempDir())
+		"JUPYTER_DATA_DIR="+t.TempDir(), "FENCE_CACHE="+t.TempDir(), "TMPDIR="+shortTempDir(t),
+		"PATH="+filepath.Dir(cmd.Path)+":"+os.Getenv("PATH"), "CONSOLE_COMMAND="+manualCommand(t, "jupyter console"),
+		"SOCKETS_CELL="+socketsCell)
 	output, err := cmd.CombinedOutput()
 	t.Logf("%s", output)
 	if err != nil {
 		t.Error(err)
+	}
+}
+
+// socketsCell counts the sockets in the folders that mktemp -d has made.
+const socketsCell = `!echo $(find "$TMPDIR"/tmp.* -type s | wc -l) sockets`
+
+// shortTempDir is like t.TempDir, but leaves room for the name of a socket.
+func shortTempDir(t *testing.T) string {
+	dir, err := os.MkdirTemp("", "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { os.RemoveAll(dir) })
+	return dir
+}
+
+// manualCommand returns the line of the manual that starts with some words.
+func manualCommand(t *testing.T, start string) string {
+	text, err := os.ReadFile(checkout + "/docs/reference/notebooks.md")
+	command := regexp.MustCompile(`(?m)^` + start + ` .*`).Find(text)
+	if command == nil {
+		t.Fatalf("the manual has no command %s; %v", start, err)
+	}
+	return string(command)
+}
+
+func TestTheManualsNbconvertUsesPrivateSockets(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	home, err := filepath.Abs(checkoutKernel)
+	n := &Notebook{Format: 4, Minor: 5, Cells: []Cell{{Type: "code", ID: "a", Source: socketsCell}}}
+	n.Normalise()
+	if err := cmp.Or(err, os.Mkdir(dir+"/sub", 0o777), n.Write(dir+"/sub/x.ipynb")); err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.CommandContext(t.Context(), "bash", "-c", manualCommand(t, "jupyter nbconvert"))
+	cmd.Dir, cmd.Env = dir, append(os.Environ(), "JUPYTER_PATH="+home, "TMPDIR="+shortTempDir(t))
+	if said, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, said)
+	}
+	n, err = Read(dir + "/sub/x.nbconvert.ipynb")
+	if err != nil || !strings.Contains(transcript(n.Cells[0]), "5 sockets") {
+		t.Errorf("got %+v; error: %v", n, err)
 	}
 }

@@ -17,6 +17,7 @@ type session struct {
 	t        testing.TB
 	pid      int    // of the client
 	dir      string // of the notebook
+	home     string // of the kernel
 	requests *json.Encoder
 	answers  *json.Decoder
 }
@@ -67,7 +68,7 @@ func startKernel(t testing.TB, jupyterPath, name string) *session {
 			t.Errorf("the client ends with %v, and says\n%s", err, &log)
 		}
 	})
-	return &session{t, cmd.Process.Pid, cmd.Dir, json.NewEncoder(in), json.NewDecoder(out)}
+	return &session{t, cmd.Process.Pid, cmd.Dir, home, json.NewEncoder(in), json.NewDecoder(out)}
 }
 
 func (s *session) ask(control bool, kind string, content map[string]any) answer {

@@ -15,6 +15,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 )
 
 // The runner gives a subset of Go a second meaning. These tests hold it to the compiler's.
@@ -165,7 +166,8 @@ var chainStatements = []string{
 	"e.Trials = #", "e.Params.Lease = d", "p.Margin = d", "p = &e.Params", "q = p", "q = nil", "*p = lease.Default()",
 	"p.Clients = n", "e.Postures = []lease.Posture{lease.Check, #}", "m = map[string]any{s: n, `b`: nil, `c`: xs}",
 	// Conversions, and values in interfaces.
-	"a = #", "a = 'x'", "a = 2.0", "a = float32(0.1)", "a = uint8(25#)", "a = uint64(1<<63 + #)", "a = d", "a = int64(d)",
+	"a = #", "a = 'x'", "a = 2.0", "a = float32(0.1)", "a = uint8(25#)", "a = uint64(1<<63 + #)", "a = d",
+	"a = int64(d)",
 	"a = time.Duration(int64(#))", "a = q", "a = err", "a = nil", "a = []any{a, s}", "a = `\\xff\"`", "a = [] byte{#}",
 	"err = fmt.Errorf(`%w: %v`, err, n)", "err = nil", "a = frame.Kind(#)", "a = -0.0", "a, n = n, #",
 	// Errors and panics.
@@ -177,7 +179,8 @@ var chainStatements = []string{
 
 // chainEndings are last lines, which show their values.
 var chainEndings = []string{"t", "f", "fig", "f.Column(s)", "f.WriteFile(`out.xlsx`);", "nb.Show(n, x, d)", "t.Len()",
-	"fmt.Printf(`%v %v %v %q %#v %T %v %v %v`, n, x, d, s, xs, a, m, err, t.Len())", "nb.Show(e.Trials, p.Lease, p.Margin)"}
+	"fmt.Printf(`%v %v %v %q %#v %T %v %v %v`, n, x, d, s, xs, a, m, err, t.Len())",
+	"nb.Show(e.Trials, p.Lease, p.Margin)"}
 
 func randomChains(seed uint64, count int) []string {
 	r := rand.New(rand.NewPCG(seed, 0))
@@ -207,5 +210,35 @@ func TestRandomChainsRunBothWays(t *testing.T) { randomChainsRunBothWays(t, 0, 2
 func TestLongRandomChainsRunBothWays(t *testing.T) {
 	for seed := range uint64(10) {
 		t.Run(fmt.Sprint(seed+1), func(t *testing.T) { randomChainsRunBothWays(t, seed+1, 30) })
+	}
+}
+
+// The test edits a copy of the sources, which the kernel of an installed Fence has in its cache folder.
+func TestLongTheRunnerFollowsAnEdit(t *testing.T) {
+	const cell = "fmt.Print(trace.Program, lease.Default().Clients)"
+	s := startWithToolchain(t, "local")
+	folder := s.kernelFolder()
+	s.run(cellCase{code: cell, shows: "fence "})
+	if way := wayOf(folder); way != byRunner {
+		t.Fatalf("the first cell is built by %q, because %s", way, whyOf(folder))
+	}
+	source, _ := os.ReadFile(filepath.Join(folder, "source"))
+	added := filepath.Join(string(source), "player", "added.go")
+	if err := os.WriteFile(added, []byte("package player\nfunc Added() int { return 42 }\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s.run(cellCase{code: "fmt.Print(player.Added())", shows: "42"})
+	if wayOf(folder) == byRunner {
+		t.Error("the old runner has run a cell after an edit")
+	}
+	time.Sleep(2100 * time.Millisecond) // a younger file is never trusted
+	restarted := startKernel(t, s.home, "fence")
+	folder = restarted.kernelFolder()
+	for try := 0; wayOf(folder) != byRunner; try++ { // the new kernel links the runner in the background
+		if try == 100 {
+			t.Fatalf("after a restart, cells are still built, because %s", whyOf(folder))
+		}
+		time.Sleep(500 * time.Millisecond)
+		restarted.run(cellCase{code: "fmt.Print(player.Added())", shows: "42"})
 	}
 }

@@ -41,7 +41,8 @@ func (s *session) takesTheShortcut() {
 	if way := wayOf(folder); way != byRunner {
 		t.Errorf("a chain of calls is built by %q, because %s", way, whyOf(folder))
 	}
-	s.run(cellCase{code: runnerOff}, cellCase{code: "t := study.Sweep(`margin=0s,1s`, `trials=10`)"}, cellCase{code: "t"})
+	s.run(cellCase{code: runnerOff}, cellCase{code: "t := study.Sweep(`margin=0s,1s`, `trials=10`)"},
+		cellCase{code: "t"})
 	for _, c := range []struct{ code, shows, way string }{
 		{"t.Plot(`margin`, `abort_pct`).Title(`One`)", "One", "replayed"},
 		{"t.Plot(`margin`, `abort_pct`).Title(`One`)", "One", "reused"},

@@ -1,5 +1,6 @@
 """Tests the kernel with Jupyter's own suite, jupyter console and papermill. TestLongClients runs it."""
 import json
+import os
 import queue
 import sys
 import time
@@ -57,8 +58,9 @@ class Protocol(jupyter_kernel_test.KernelTests):
 
 class Console(unittest.TestCase):
     def test_session(self) -> None:
-        console = pexpect.spawn(sys.executable, ['-m', 'jupyter_console', '--kernel=fence'], encoding='utf-8',
-                                timeout=TIMEOUT, dimensions=(40, 120))
+        """Starts the console as the manual says, with private sockets."""
+        console = pexpect.spawn('bash', ['-c', os.environ['CONSOLE_COMMAND']], encoding='utf-8', timeout=TIMEOUT,
+                                dimensions=(40, 120))
         self.addCleanup(console.close)
         transcript = ''
         for keys, shown in [
@@ -69,6 +71,7 @@ class Console(unittest.TestCase):
             ('n\r', '7986'),
             ('strings.ToV\t', 'alidUTF8'),
             ('("a", "") + "z"\r', 'az'),
+            (os.environ['SOCKETS_CELL'] + '\r', '5 sockets'),
         ]:
             console.send(keys)
             console.expect(shown)

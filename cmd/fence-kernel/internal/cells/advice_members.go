@@ -147,7 +147,8 @@ func (p *program) adviseOnStudyType(t types.Type, operand, name string) string {
 			"and study.From makes a table of it again.", operand, p.usageOf(member))
 	}
 	if !token.IsExported(name) {
-		return fmt.Sprintf("For a column, write %s.Select(%q) or %[1]s.Floats(%[2]q). %s", operand, name, listMethods(t))
+		return fmt.Sprintf("For a column, write %s.Select(%q) or %[1]s.Floats(%[2]q). %s", operand, name,
+			listMethods(t))
 	}
 	return listMethods(t)
 }
@@ -160,8 +161,8 @@ func (p *program) adviseOnFunction(study *types.Package, name string) string {
 			return ""
 		}
 		if method := p.memberLike(declared.Type(), name); method != nil {
-			return fmt.Sprintf("It is a method of a %s %s: write %[2]s.%[3]s.", strings.ToLower(receiver[0]), receiver[1],
-				p.usageOf(method))
+			return fmt.Sprintf("It is a method of a %s %s: write %[2]s.%[3]s.", strings.ToLower(receiver[0]),
+				receiver[1], p.usageOf(method))
 		}
 	}
 	var functions []string

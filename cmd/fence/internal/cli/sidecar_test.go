@@ -116,7 +116,8 @@ func TestClaimsReadBackAsTheFrameThatTheyWere(t *testing.T) {
 		t.Fatal(err)
 	}
 	got, err := frame.ReadFile("x.csv")
-	if err != nil || !frame.Equal(got.WithCaption(""), want.WithCaption("")) || got.Caption() != "seed 1; "+trace.Program {
+	if err != nil || !frame.Equal(got.WithCaption(""), want.WithCaption("")) ||
+		got.Caption() != "seed 1; "+trace.Program {
 		t.Errorf("%v; got\n%v\nwant\n%v", err, got, want)
 	}
 	var meta map[string]any

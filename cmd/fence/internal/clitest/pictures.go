@@ -33,7 +33,8 @@ func CheckPicture(format, content string) error {
 		d := xml.NewDecoder(strings.NewReader(content))
 		for {
 			if _, err := d.Token(); err == io.EOF {
-				return ContainsAll(content, "<svg ", "<text ", "key=\"Software\">"+trace.Program+"<", "key=\"Parameters\">{",
+				return ContainsAll(content, "<svg ", "<text ", "key=\"Software\">"+trace.Program+"<",
+					"key=\"Parameters\">{",
 					"key=\"Seed\">")
 			} else if err != nil {
 				return err
