@@ -157,7 +157,7 @@ func ExampleGrid() {
 		fencekit.Axis{Name: "pause", Values: []string{"uniform(1s,17s)", "lognormal(20ms,1.2)"}})
 	show(f, err, "lease_ms", "pause", "posture", "abort_pct", "work_destroyed")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters. The rows differ in lease (3s, 10s) and pause (uniform(1s,17s), lognormal(20ms,1.2)). The work takes 390ms to 2.85s with a 3s lease and 1.3s to 9.5s with a 10s lease. Holds are counted after a warm-up of up to 75 s
+	// 150 trials (seeds 1 to 150) used default parameters. The rows differ in lease (3s, 10s) and pause (uniform(1s,17s), lognormal(20ms,1.2)). The work takes 390ms to 2.85s with a lease of 3s and 1.3s to 9.5s with a lease of 10s. Holds are counted after a warm-up of up to 75 s
 	// lease_ms  pause                posture  abort_pct  work_destroyed
 	//     3000  uniform(1s,17s)      check      27.0147              15
 	//     3000  lognormal(20ms,1.2)  check       0.0621               0

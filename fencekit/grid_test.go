@@ -95,7 +95,7 @@ func TestGridSaysHowLongTheWorkIsThatVaries(t *testing.T) {
 	share := "work takes "
 	for _, c := range []struct{ values, want, without string }{
 		{"uniform(200ms,800ms)", "The rows differ in work (uniform(200ms,800ms)); fence", share},
-		{"uniform(0.1,0.2)", share + "200ms to 400ms with a 2s lease; fence", "1.9s"},
+		{"uniform(0.1,0.2)", share + "200ms to 400ms with a lease of 2s; fence", "1.9s"},
 	} {
 		f, err := fencekit.Grid(t.Context(), e, fencekit.Axis{Name: "work", Values: []string{c.values}})
 		if err != nil || !strings.Contains(f.Caption(), c.want) || strings.Contains(f.Caption(), c.without) {

@@ -158,13 +158,13 @@ func TestDescribe(t *testing.T) {
 	}
 	e.Trials, e.Params.Lease, e.Params.ReadModifyWrite = 1, 2*time.Second, true
 	if got, want := e.Describe(),
-		"1 trial (seed 5) used lease 2s, rmw true. The work takes 260ms to 1.9s with a 2s lease. "+
+		"1 trial (seed 5) used lease 2s, rmw true. The work takes 260ms to 1.9s with a lease of 2s. "+
 			"Holds are counted after a warm-up of 45 s; "+trace.Program; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	for _, c := range []struct{ name, value, want string }{
 		{"work", "uniform(1s,2s)", "lease 2s, work uniform(1s,2s), rmw true. Holds"}, // no share of anything
-		{"work", "exp(0.3)", "work takes 600ms on average with a 2s lease. Holds"},
+		{"work", "exp(0.3)", "work takes 600ms on average with a lease of 2s. Holds"},
 		{"pause-rate", "18.830084773323506", "pause-rate 18.83, rmw true. The work"},
 	} {
 		a, err := fencekit.LookupParameter(c.name)

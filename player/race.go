@@ -9,6 +9,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/experiment/overwrite"
 	"fence/internal/timetext"
 	"fence/plots"
 )
@@ -175,12 +176,9 @@ func (r *race) frame(posture lease.Posture) error {
 	x := &story.Leases[w.Lease]
 	r.write, r.at = w.ID, w.At
 	r.begin = x.From
-	for i--; i >= 0 && story.Arrivals[i].Fate == trace.Refused; i-- {
-	}
-	if i >= 0 && story.Arrivals[i].By != w.By && story.Arrivals[i].TokenNumber >= w.TokenNumber {
-		other := &story.Arrivals[i]
-		r.begin = min(r.begin, story.Leases[other.Lease].From)
-		r.destroys = other.TokenNumber > w.TokenNumber
+	if v := overwrite.Judge(story)[i]; v.IsNewer || v.SameToken || v.HigherToken {
+		r.begin = min(r.begin, story.Leases[v.OverLease].From)
+		r.destroys = v.IsNewer && !v.SameToken
 	}
 	length := r.at - r.begin
 	r.from, r.to = r.begin-length/14, r.at+length/5
@@ -315,16 +313,12 @@ func (r *race) beliefs() (marks []mark) {
 func (r *race) storage(fence int) (marks []mark) {
 	story, lane := r.stories[fence], len(r.lanes)-2+fence
 	value := mark{shape: bar, lane: lane, at: r.from, look: "old", text: "older work"}
-	var held *trace.Arrival
-	for i := range story.Arrivals {
+	for i, over := range overwrite.Judge(story) {
 		a := &story.Arrivals[i]
 		if a.At > r.to {
 			break
 		}
 		if a.At <= r.begin {
-			if a.Fate != trace.Refused {
-				held = a
-			}
 			continue
 		}
 		if r.lane[a.By] == 0 {
@@ -335,7 +329,7 @@ func (r *race) storage(fence int) (marks []mark) {
 			m.lane, m.at = lane-1, a.At
 		}
 		if a.ID == r.write {
-			v := judge(a, held, fence)
+			v := describe(a, over, fence)
 			m.look = v.look
 			marks = append(marks, mark{shape: flag, lane: lane, at: a.At, look: v.look, text: v.flag},
 				mark{shape: step, at: a.At, fence: fences[fence], text: client(a.By) + " writes: " + v.sentence + "." + r.apart},
@@ -347,7 +341,6 @@ func (r *race) storage(fence int) (marks []mark) {
 			marks = append(marks, value)
 			value = mark{shape: bar, lane: lane, at: a.At, look: r.look(a.By),
 				text: fmt.Sprintf("work of client %[1]s|client %[1]s|%[1]s", a.By[1:])}
-			held = a
 		}
 	}
 	value.end = r.to
@@ -360,20 +353,23 @@ var fences = [2]string{"off", "on"}
 // verdict is what became of the write that the race is about, in words.
 type verdict struct{ flag, sentence, title, look string }
 
-// judge compares a write with the one whose value the storage held.
-func judge(a, held *trace.Arrival, fence int) verdict {
+// describe puts the outcome of a write into words.
+func describe(a *trace.Arrival, over overwrite.Verdict, fence int) verdict {
 	title := [2]string{"The lock expired. The write landed anyway.", "The lock expired. The fence let the write through."}[fence]
-	switch other := held != nil && held.By != a.By; {
+	switch {
 	case a.Fate == trace.Refused:
 		older := fmt.Sprintf("%s is older than %d", a.Token, a.Highest)
 		return verdict{"✓ refused: token " + older + "|✓ refused: " + older + "|✓ refused", "the fence refuses it, as token " + older,
 			"The lock expired. The fence refused the write.", "good"}
-	case other && held.HasToken && held.TokenNumber > a.TokenNumber:
-		return verdict{"✗ newer work destroyed here|✗ destroyed", "newer work is destroyed", title, "bad"}
-	case other && held.HasToken && held.TokenNumber == a.TokenNumber:
+	case over.SameToken:
 		both := "both clients have token " + a.Token
 		return verdict{"✗ work overwritten: " + both + "|✗ same token", "work is overwritten, as " + both,
 			"Two clients had the same token. " + [2]string{"One overwrote the other's work.", "A strict fence refuses the second."}[fence], "bad"}
+	case over.Victim != "":
+		return verdict{"✗ newer work destroyed here|✗ destroyed", "newer work is destroyed", title, "bad"}
+	case over.HigherToken:
+		return verdict{"✗ work with a higher token overwritten|✗ overwritten", "work with a higher token is overwritten",
+			"A failover lost tokens. A lower token overwrote a higher one.", "bad"}
 	case !a.Live:
 		return verdict{"✗ written without the lock|✗ no lock", "it has no lock any more, and the store takes it",
 			title, "bad"}

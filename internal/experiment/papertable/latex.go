@@ -90,15 +90,17 @@ var afterUnits = lazyregexp.New(`^(?:[<>] )?−?\d+(?:,\d{3})*((?:\.\d+)?(?: [\[
 
 // padding returns the invisible text that each cell of a right-aligned column needs at its end, so that the decimal
 // points of the estimates line up. It consists of the characters that other cells have there. Digits are equally wide.
+// A dash ends at the units digit, and a word begins about where the widest estimate does.
 func (t *Table) padding(column int) []string {
 	pads := make([]string, len(t.Rows))
 	if column < t.Labels || !t.Right[column] {
 		return pads
 	}
-	tails := map[int]string{}
-	for row, cell := range t.typeset(column)[1:] {
+	cells, tails, front := t.typeset(column)[1:], map[int]string{}, 0
+	for row, cell := range cells {
 		if match := afterUnits.FindStringSubmatch(cell); match != nil {
 			tails[row] = digit.ReplaceAllString(match[1], "0")
+			front = max(front, display.Width(cell)-display.Width(match[1]))
 		} else if strings.ContainsAny(cell, "×\n") { // such a cell cannot line up with the others
 			return pads
 		}
@@ -107,8 +109,12 @@ func (t *Table) padding(column int) []string {
 	for row := range t.Rows {
 		widest += without(tails[row], widest)
 	}
-	for row, tail := range tails {
-		pads[row] = without(widest, tail)
+	for row, cell := range cells {
+		if tail, isEstimate := tails[row]; isEstimate {
+			pads[row] = without(widest, tail)
+		} else if pad, excess := []rune(widest), max(0, display.Width(cell)-front); cell != "" && excess < len(pad) {
+			pads[row] = string(pad[excess:])
+		}
 	}
 	return pads
 }

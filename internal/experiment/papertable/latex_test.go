@@ -39,3 +39,14 @@ func TestEstimatesLineUp(t *testing.T) {
 		}
 	}
 }
+
+func TestDashesAndWordsLineUpWithTheEstimates(t *testing.T) {
+	table := &Table{Head: []string{"y"}, Right: []bool{true}}
+	for _, cell := range []string{"12.5 [10.1, 14.9]", "0", missing, "baseline", "not reached in any trial"} {
+		table.Rows = append(table.Rows, []string{cell})
+	}
+	want := []string{"", ".0 [00.0, 00.0]", ".0 [00.0, 00.0]", ".0, 00.0]", ""}
+	if got := table.padding(0); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -49,7 +49,7 @@ func Drift(f frame.Frame, setup Setup) *document.Brief {
 		Body: []document.Block{listing, document.Glossary(
 			"The table counts writes that pass the expiry check after the lease has ended.",
 			"To stop them, the margin must exceed the time that the clock loses in a lease.",
-			sentence("at %s ppm, a clock loses %s during a %s lease%s.", papertable.Whole(slowest),
+			sentence("at %s ppm, a clock loses %s during a lease of %s%s.", papertable.Whole(slowest),
 				timetext.RoundedUp(time.Duration(float64(term)*slowest/1e6)), timetext.Exact(term), stepLoss),
 			fast+" A monotonic clock never steps (--clock monotonic).")}}
 	b.Answer, b.Detail = t.driftAnswer(slow, steps)

@@ -37,13 +37,17 @@ func (b *leaseBuilder) isCloseUp() bool {
 // IsCloseUp reports whether the chart is a close-up.
 func (c *Chart) IsCloseUp() bool { return c.scene.closeUp }
 
-// ClientColor returns the colour of the i-th client of a race. The first two differ in grey too, and none resembles
-// the colour of damage.
+// ClientColor returns the colour of the i-th client of a race. The first two are a deep blue and a light green, which
+// are far apart in grey too. None resembles the colour of damage.
 func ClientColor(p *canvas.Renderer, i int) color.NRGBA {
-	if series := []int{0, 5, 2, 3}; 0 <= i && i < len(series) {
-		return p.Series[series[i]].Color
+	series := []int{0, 7, 3, 5}
+	switch {
+	case i < 0 || i >= len(series):
+		return p.Muted
+	case i == 0:
+		return canvas.Mix(p.Series[0].Color, canvas.RGB(0), 0.2)
 	}
-	return p.Muted
+	return p.Series[series[i]%len(p.Series)].Color
 }
 
 func (b *leaseBuilder) colorOf(client string) color.NRGBA {

@@ -33,10 +33,10 @@ func TestPlainWords(t *testing.T) {
 
 func TestWorkThatIsAShareOfTheLeaseIsSaid(t *testing.T) {
 	const share = "work takes "
-	Says(t, "compare --trials 2 --lease 10s", share+"1.3s to 9.5s with a 10s lease")
-	Says(t, "margin --trials 2 --lease 10s --margins 0s", share+"1.3s to 9.5s with a 10s lease")
+	Says(t, "compare --trials 2 --lease 10s", share+"1.3s to 9.5s with a lease of 10s")
+	Says(t, "margin --trials 2 --lease 10s --margins 0s", share+"1.3s to 9.5s with a lease of 10s")
 	Says(t, "grid --trials 2 --vary lease=2s,3s --postures check",
-		share+"260ms to 1.9s with a 2s lease and 390ms to 2.85s with a 3s lease")
+		share+"260ms to 1.9s with a lease of 2s and 390ms to 2.85s with a lease of 3s")
 	for _, args := range []string{"compare --trials 2", "compare --trials 2 --lease 10s --work 'uniform(0.4s,2.85s)'",
 		"grid --trials 2 --vary lease=2s,3s --work 'uniform(0.4s,1s)'", "grid --trials 2 --vary margin=0s,1s"} {
 		if r := Says(t, args); strings.Contains(r.Out, "work takes") {
