@@ -50,7 +50,7 @@ func (d costsData) legend(pl *chart.Plot) (l chart.Legend) {
 		l.Add(rowinfo.NoneSeen, chart.UnseenThumb(p.Muted))
 	}
 	if d.gaps() != nil {
-		l.Add(rowinfo.NoValue, chart.MarkThumb(Style{Color: p.Muted, Shape: gapShapes[0]}))
+		l.Add(rowinfo.NoValue, chart.GapThumb(Style{Color: p.Muted, Shape: gapShapes[0]}))
 	}
 	if trouble := d.trouble(); trouble != "" {
 		l.Add("some runs "+trouble, chart.RingThumb)
@@ -130,6 +130,9 @@ func addCostFlags(pl *chart.Plot, all []costSeries, styles []Style) {
 		for _, at := range s.where(func(q costPoint) bool { return q.unseen && !q.isLimit(y.Log) }).drawn(y.Log) {
 			flagged.limits = append(flagged.limits, chart.Flag{At: at, Color: styles[i].Color, Shape: chart.Unseen})
 		}
+	}
+	if flagged.gaps != nil {
+		pl.ReserveGapStrip()
 	}
 	pl.Mark(chart.Gaps(pl.P, flagged.gaps), chart.UpperLimits(pl.P, flagged.limits))
 }

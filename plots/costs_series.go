@@ -225,9 +225,6 @@ func (d costsData) measureAxis() chart.Axis {
 	if d.hasLimits(true) { // a logarithmic axis needs no position for their 0
 		a.Values, a.LogRoom = heights(costSeries{points: d.points()}.drawn(true)), 0.06
 	}
-	if d.gaps() != nil {
-		a.Headroom = chart.GapRoom
-	}
 	a.Log = d.o.LogY
 	a.Auxiliary = append(a.Auxiliary, 0)
 	a.Whole = !slices.ContainsFunc(slices.Concat(a.Values, others), func(v float64) bool { return v != math.Trunc(v) })

@@ -16,12 +16,15 @@ import (
 
 // The names in a ValueStyle. Colours and dashes are in the order of a theme's series.
 var (
-	themeColors  = []string{"blue", "vermilion", "green", "purple", "orange", "sky", "black"}
-	otherColors  = map[string]string{"red": "#D62728", "grey": "#7F7F7F"}
-	hexColor     = lazyregexp.New(`^#[0-9A-Fa-f]{6}$`)
-	dashNames    = []string{"solid", "dashed", "dotted", "dashdot"}
-	markerNames  = []string{"circle", "triangle", "square", "diamond", "ring", "box", "plus", "cross", "none"}
-	markerShapes = []Shape{Disc, Triangle, Square, Diamond, Ring, Box, Plus, Times, canvas.NoShape}
+	themeColors = []string{"blue", "vermilion", "green", "purple", "orange", "sky", "black", "lime",
+		"indigo", "brown"}
+	otherColors = map[string]string{"red": "#D62728", "grey": "#7F7F7F"}
+	hexColor    = lazyregexp.New(`^#[0-9A-Fa-f]{6}$`)
+	dashNames   = []string{"solid", "dashed", "dotted", "dashdot"}
+	markerNames = []string{"circle", "triangle", "square", "diamond", "ring", "box", "plus", "cross", "caret", "star",
+		"hourglass", "none"}
+	markerShapes = []Shape{Disc, Triangle, Square, Diamond, Ring, Box, Plus, Times, Caret, canvas.Star, canvas.Hourglass,
+		canvas.NoShape}
 )
 
 // Check returns an error that lists the valid choices if the colour, dash, marker or width is invalid.

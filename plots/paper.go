@@ -10,7 +10,7 @@ import (
 func init() { slider.ForPaper = forPaper }
 
 // forPaper prepares a figure for the Export button of a notebook's controls.
-func forPaper(figure any, controls string) (slider.Printable, error) {
+func forPaper(figure any, controls string, warn func(string)) (slider.Printable, error) {
 	var printed *Figure
 	switch f := figure.(type) {
 	case interface{ onPaper() *Figure }: // a Figure, or a type that embeds one
@@ -26,7 +26,7 @@ func forPaper(figure any, controls string) (slider.Printable, error) {
 	default:
 		return nil, fmt.Errorf("a %T is not a figure of package plots or study", figure)
 	}
-	printed.controls = controls
+	printed.controls, printed.Warn = controls, warn
 	var err error
 	printed.Width, printed.Height, err = printed.Size()
 	return printed, err

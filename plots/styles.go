@@ -44,9 +44,9 @@ type ValueStyle struct {
 	Key string
 
 	Name   string    // in legends, above facets and on an axis of names; it may have markup such as _{max}
-	Color  string    // #RRGGBB, blue, vermilion, green, purple, orange, sky, black, red or grey
+	Color  string    // #RRGGBB, blue, vermilion, green, purple, orange, sky, black, lime, indigo, brown, red or grey
 	Dash   string    // solid, dashed, dotted or dashdot
-	Marker string    // circle, triangle, square, diamond, ring, box, plus, cross or none
+	Marker string    // circle, triangle, square, diamond, ring, box, plus, cross, caret, star, hourglass or none
 	Width  vg.Length // of the line in the theme Paper, at most 20 points; other themes scale it
 
 	_ struct{}

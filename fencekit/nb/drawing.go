@@ -65,5 +65,5 @@ func bundlesOf(values []any, scale int) ([]bundle, error) {
 		})
 	}
 	all.Wait()
-	return bundles, errors.Join(errs...)
+	return withFlaws(bundles), errors.Join(errs...)
 }

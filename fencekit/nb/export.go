@@ -49,7 +49,7 @@ func (v Values) describe() string {
 	return strings.Join(pairs, ", ")
 }
 
-// exportFigures writes the figures of a drawing at paper size, and returns a sentence that names the files.
+// exportFigures writes the figures of a drawing at paper size, and returns a text that names the files and any flaws.
 func exportFigures(drawn []any, v Values, format string) (string, error) {
 	if !slices.Contains(exportFormats, format) {
 		return "", fmt.Errorf("nb: export: format = %q: must be %s", format, textutil.Join(exportFormats, "or"))
@@ -58,9 +58,10 @@ func exportFigures(drawn []any, v Values, format string) (string, error) {
 	if figures == nil || slider.ForPaper == nil {
 		return "", errors.New("nb: export: these values of the controls give no figure of package plots or study")
 	}
-	var paths []string
+	var paths, flaws []string
+	warn := func(flaw string) { flaws = append(flaws, "Warning: "+flaw) }
 	for _, figure := range figures {
-		printed, err := slider.ForPaper(figure, v.describe())
+		printed, err := slider.ForPaper(figure, v.describe(), warn)
 		if err != nil {
 			return "", fmt.Errorf("nb: export: %w", err)
 		}
@@ -74,7 +75,8 @@ func exportFigures(drawn []any, v Values, format string) (string, error) {
 		}
 		paths = append(paths, path)
 	}
-	return "Wrote " + textutil.Join(sliceutil.Map(paths, filepath.ToSlash), "and"), nil
+	wrote := "Wrote " + textutil.Join(sliceutil.Map(paths, filepath.ToSlash), "and")
+	return strings.Join(append([]string{wrote}, sliceutil.Distinct(flaws)...), ". "), nil
 }
 
 var notInValues = lazyregexp.New(`[^\pL\pN.]+`)

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"fence/internal/notebook/cellhooks"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // remarker is a table or figure with sentences that belong below it, such as its caveats.
@@ -39,6 +41,21 @@ func withWarnings(values []any) []any {
 		return append(values, remarksBundle(warnings))
 	}
 	return values
+}
+
+// withFlaws appends an output that names the flaws of the figures among the bundles, and takes those from the figures.
+func withFlaws(bundles []bundle) []bundle {
+	var remarks []string
+	for i, b := range bundles {
+		for _, flaw := range b.flaws {
+			remarks = append(remarks, textutil.Capitalize(flaw)+".")
+		}
+		bundles[i].flaws = nil
+	}
+	if remarks == nil {
+		return bundles
+	}
+	return append(bundles, remarksBundle(sliceutil.Distinct(remarks)))
 }
 
 func remarksBundle(remarks []string) bundle {

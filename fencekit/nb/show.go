@@ -16,6 +16,7 @@ import (
 
 	"fence/internal/display"
 	"fence/internal/lazyregexp"
+	"fence/internal/notebook/slider"
 	"fence/internal/sliderhtml"
 )
 
@@ -63,7 +64,9 @@ func Show(values ...any) {
 		b, err := bundleOf(v, resting)
 		Check(err)
 		b.source = v
-		Check(out.display(b, ""))
+		for _, b := range withFlaws([]bundle{b}) {
+			Check(out.display(b, ""))
+		}
 	}
 	out.sync()
 }
@@ -81,9 +84,10 @@ type bundle struct {
 	data map[string]any // text as string, an image as []byte
 	meta map[string]any // by MIME type, and fence for what is ours
 
-	spoken  bool // there is a text alone, which needs no file
-	source  any  // the argument of Show, for the Export button
-	foreign bool // the HTML comes from a user's type, and may have formulas
+	spoken  bool     // there is a text alone, which needs no file
+	source  any      // the argument of Show, for the Export button
+	foreign bool     // the HTML comes from a user's type, and may have formulas
+	flaws   []string // of a figure's layout; see withFlaws
 }
 
 // textBundle is an output of which there is text alone.
@@ -211,10 +215,11 @@ func (b *bundle) addStill(page string) {
 
 // addPicture adds the picture of a figure.
 func (b *bundle) addPicture(s screener, scale int) error {
-	var image bytes.Buffer
+	var image slider.Screenshot
 	if err := s.EncodeScreen(&image, scale); err != nil {
 		return err
 	}
+	b.flaws = image.Flaws
 	return b.addPNG(image.Bytes(), scale)
 }
 

@@ -116,9 +116,9 @@ func TestStatesAreDrawnInParallel(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(4))
 	r := ragged(t)
 	f := Stack(r.Plot("load", "y"), r.Bars("load", "y"), r.Heatmap("load", "store", "y"), r.CDF("y")).Slider("n")
-	parallel := nb.Must(f.sliderHTML(true))
+	parallel := string(nb.Must(f.Bytes("html")))
 	runtime.GOMAXPROCS(1)
-	if nb.Must(f.sliderHTML(true)) != parallel {
+	if string(nb.Must(f.Bytes("html"))) != parallel {
 		t.Error("the page depends on the number of workers")
 	}
 }

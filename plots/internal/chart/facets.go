@@ -137,13 +137,14 @@ func (g *facetGrid) layOut(area vg.Rectangle) facetLayout {
 	for range 3 {
 		g.fitLabels(&l)
 		axes := g.fitTicks(l.cells)
+		strip := g.gapStrip()
 		above := g.widestSpace(g.small.LabelSize, l.headings)
 		l.marksWidth = axes.marks
 		l.rowsWidth = axes.marks + g.widestSpace(l.rowStyle.Font.Size, l.rowHeadings)
 
 		gap := axes.between.Add(vg.Point{
 			X: axes.marks + min(2.4*g.air, 0.7*g.p.LabelSize),
-			Y: max(2.4*g.air, 0.6*g.p.LabelSize),
+			Y: max(2.4*g.air, 0.6*g.p.LabelSize) + strip,
 		})
 		if g.Facets.Names != nil { // each panel has its own y tick labels
 			gap.X += axes.inset.X
@@ -155,7 +156,7 @@ func (g *facetGrid) layOut(area vg.Rectangle) facetLayout {
 			area.Min.X+g.labelSpace(g.p.LabelSize, l.yLabel)+axes.inset.X,
 			area.Min.Y+g.labelSpace(g.p.LabelSize, l.xLabel)+axes.inset.Y,
 			area.Max.X-max(axes.beyond.X, l.rowsWidth+g.bar.width(l.all.Size().Y)),
-			area.Max.Y-max(axes.beyond.Y, above))
+			area.Max.Y-max(axes.beyond.Y, above+strip))
 		l.cells = g.divide(l.all, gap)
 	}
 	return l
@@ -183,6 +184,11 @@ func (g *facetGrid) fitTicks(cells []vg.Rectangle) (s axisSpace) {
 		s.marks = max(s.marks, pl.rightMargin)
 	}
 	return s
+}
+
+// gapStrip returns the height above each panel for the marks of gaps.
+func (g *facetGrid) gapStrip() vg.Length {
+	return sliceutil.MaxOf(g.plots, func(pl *Plot) vg.Length { return pl.topMargin })
 }
 
 func (g *facetGrid) widestSpace(size vg.Length, headings []string) vg.Length {
@@ -318,6 +324,15 @@ func (c *Chart) facetsHeight(p *canvas.Renderer, width vg.Length) vg.Length {
 }
 
 func (c *Chart) drawFacets(p *canvas.Renderer, dc draw.Canvas) {
+	g, area, l := c.withRoomForLabels(p, dc).arrangeFacets(p, dc)
+	for i, place := range g.places(area, l) {
+		g.plots[i].Draw(place)
+	}
+	g.drawLabels(area, l)
+}
+
+// arrangeFacets draws the legend if it is outside, and lays out the panels in the rest of the canvas.
+func (c *Chart) arrangeFacets(p *canvas.Renderer, dc draw.Canvas) (*facetGrid, draw.Canvas, facetLayout) {
 	g := c.newFacetGrid(p, dc.Size())
 	if above := g.legendAbove(); len(above) > 0 {
 		above.DrawRows(g.small, draw.Crop(dc, 0, 0, 0, p.Margin()))
@@ -326,11 +341,26 @@ func (c *Chart) drawFacets(p *canvas.Renderer, dc draw.Canvas) {
 		dc = g.placeLegend(dc)
 	}
 	area := g.usable(dc)
-	l := g.layOut(area.Rectangle)
-	for i, place := range g.places(area, l) {
-		g.plots[i].Draw(place)
+	return g, area, g.layOut(area.Rectangle)
+}
+
+// withRoomForLabels is like Plot.clearLabels for facets. It returns the chart, with a longer y axis if that helps.
+func (c *Chart) withRoomForLabels(p *canvas.Renderer, dc draw.Canvas) *Chart {
+	if c.notes == nil && c.references == nil || c.Facets.States > 0 {
+		return c
 	}
-	g.drawLabels(area, l)
+	trial, longer := *p, *c
+	trial.Boxes, dc.Canvas = nil, canvas.Discard
+	for range roomSteps + 1 {
+		g, area, l := longer.arrangeFacets(&trial, dc)
+		if g.plots[0].labelsIn(g.places(area, l)[0]).blocked == nil {
+			return &longer
+		}
+		if !longer.Y.extend(true, roomStep) {
+			break
+		}
+	}
+	return c
 }
 
 // places returns the canvas of each plot, which includes its tick labels.
@@ -338,7 +368,7 @@ func (g *facetGrid) places(c draw.Canvas, l facetLayout) (places []draw.Canvas) 
 	for i, pl := range g.plots {
 		c.Rectangle = l.cells[i]
 		c.Min = c.Min.Sub(pl.insets())
-		c.Max.X += pl.rightMargin
+		c.Max = c.Max.Add(vg.Point{X: pl.rightMargin, Y: pl.topMargin})
 		places = append(places, pl.solve(c, func(vg.Rectangle) vg.Rectangle { return l.cells[i] }))
 	}
 	return places
@@ -366,7 +396,7 @@ func (g *facetGrid) drawLabels(c draw.Canvas, l facetLayout) {
 	writeBlock(p, c, style, vg.Point{X: c.Min.X, Y: middle.Y}, math.Pi/2, l.yLabel)
 	style.Font.Size = g.small.LabelSize
 	for i, cell := range l.cells {
-		top := cell.Max.Y + g.air + blockHeight(style.Font.Size, l.headings[i])
+		top := cell.Max.Y + g.gapStrip() + g.air + blockHeight(style.Font.Size, l.headings[i])
 		writeBlock(p, c, style, vg.Point{X: (cell.Min.X + cell.Max.X) / 2, Y: top}, 0, l.headings[i])
 	}
 	for row, heading := range l.rowHeadings {

@@ -23,46 +23,82 @@ type Flag struct {
 	Shift vg.Length    // moves the mark to the right, as to the middle of a bar
 }
 
-// GapRoom is the Headroom that an axis needs for the marks of gaps.
-const GapRoom = 0.14
+// The strip for the marks of gaps: its distance from the data area, and its height, in marker radii.
+const gapStripOffset, gapStripHeight = 1, 3
 
-// Gaps marks the positions on the x axis at which rows have no value. The marks are above the data, on dotted vertical
-// lines, because at any other height they could be read as values.
+// ReserveGapStrip keeps the space above the data free for Gaps.
+func (pl *Plot) ReserveGapStrip() {
+	pl.topMargin = (gapStripOffset + gapStripHeight) * pl.P.Mark
+	pl.Add(margin{X: 0.5, Y: 1, Rectangle: canvas.Rect(0, 0, 0, pl.topMargin)})
+}
+
+// Gaps marks the positions on the x axis at which rows have no value. The marks are in a grey strip beyond the end of
+// the y axis, on dotted vertical lines, because anywhere on the scale they could be read as values.
 func Gaps(p *canvas.Renderer, flags []Flag) Painter {
 	return func(c draw.Canvas, pl *plot.Plot) {
 		dotted := draw.LineStyle{Color: p.Muted, Width: p.Hair, Dashes: []vg.Length{2 * p.Hair, 4 * p.Hair}}
-		top := gapHeight(p, c)
+		bottom := c.Max.Y + gapStripOffset*p.Mark
+		strip := canvas.Rect(c.Min.X, bottom, c.Max.X, bottom+gapStripHeight*p.Mark)
 		var xs []vg.Length
 		eachPile(c, pl, flags, 2*p.Mark, true, func(at vg.Point, pile []Flag) {
+			if xs == nil {
+				fillGapStrip(p, c, strip)
+			}
 			xs = append(xs, at.X)
 			for k, f := range pile {
-				x := at.X + spread(k, len(pile), 2.3*p.Mark)
-				canvas.DrawShape(f.Shape, c, vg.Point{X: x, Y: top}, p.Mark, p.Line, f.Color)
+				x := sideBySide(c, at.X, k, len(pile), 2.3*p.Mark)
+				drawGap(p, c, vg.Point{X: x, Y: gapHeight(p, c)}, f.Shape, f.Color)
 			}
 		})
 		if vg.Length(len(xs))*6*p.Mark > c.Size().X { // so many lines would hide the data
 			return
 		}
 		for _, x := range xs {
-			c.StrokeLine2(dotted, x, c.Min.Y, x, top-1.8*p.Mark)
+			c.StrokeLine2(dotted, x, c.Min.Y, x, bottom)
 		}
 	}
 }
 
-func gapHeight(p *canvas.Renderer, c draw.Canvas) vg.Length { return c.Max.Y - 1.3*p.Mark }
+// gapHeight returns the height of the middle of the strip above a data area.
+func gapHeight(p *canvas.Renderer, c draw.Canvas) vg.Length {
+	return c.Max.Y + (gapStripOffset+gapStripHeight/2.0)*p.Mark
+}
+
+func fillGapStrip(p *canvas.Renderer, c vg.Canvas, r vg.Rectangle) {
+	c.SetColor(canvas.Mix(p.Background, p.Faint, 0.7))
+	c.Fill(r.Path())
+}
+
+func drawGap(p *canvas.Renderer, c vg.Canvas, at vg.Point, shape canvas.Shape, col color.NRGBA) {
+	canvas.DrawShape(shape, c, at, 0.85*p.Mark, 0.8*p.Line, col)
+}
+
+// GapThumb draws the mark of a gap for the legend, on a piece of its strip.
+func GapThumb(s canvas.Style) Thumb {
+	return func(p *canvas.Renderer, c vg.Canvas, r vg.Rectangle) {
+		fillGapStrip(p, c, r)
+		drawGap(p, c, canvas.Toward(r.Min, r.Max, 0.5), s.Shape, s.Color)
+	}
+}
 
 // LimitRadius is the radius of the mark of an upper limit, in marker radii.
 const LimitRadius = 1.35
 
 // UpperLimits draws an open arrowhead that points down at each upper limit, or an open Shape if the flag has one. Marks
-// that would hide one another are nested, because moving them would misstate their values.
+// that would hide one another keep their heights, and are set side by side around their position.
 func UpperLimits(p *canvas.Renderer, flags []Flag) Painter {
 	return func(c draw.Canvas, pl *plot.Plot) {
 		x, y := pl.Transforms(&c)
-		eachPile(c, pl, flags, LimitRadius*p.Mark, false, func(_ vg.Point, pile []Flag) {
+		radius := LimitRadius * p.Mark
+		eachPile(c, pl, flags, radius, false, func(centre vg.Point, pile []Flag) {
+			pitch := 1.5 * radius
+			for _, f := range flags { // a pile must stay clear of its neighbours
+				if apart := max(x(f.At.X)-centre.X, centre.X-x(f.At.X)); len(pile) > 1 && apart > radius {
+					pitch = min(pitch, max(0.6*apart/vg.Length(len(pile)), radius/2))
+				}
+			}
 			for k, f := range pile {
-				radius := (LimitRadius - spread(k, len(pile), 1.5/vg.Length(len(pile)))) * p.Mark
-				at := vg.Point{X: x(f.At.X) + f.Shift, Y: y(f.At.Y)}
+				at := vg.Point{X: sideBySide(c, x(f.At.X)+f.Shift, k, len(pile), pitch), Y: y(f.At.Y)}
 				drawOpen(p, c, cmp.Or(f.Shape, canvas.Caret), at, radius, f.Color)
 			}
 		})
@@ -146,5 +182,9 @@ func eachPile(c draw.Canvas, pl *plot.Plot, flags []Flag, near vg.Length, xOnly 
 
 func (f Flag) looksLike(other Flag) bool { return f.Color == other.Color && f.Shape == other.Shape }
 
-// spread returns the offset of the k-th of n marks in a centred row.
-func spread(k, n int, pitch vg.Length) vg.Length { return pitch * (vg.Length(k) - vg.Length(n-1)/2) }
+// sideBySide returns the position of the k-th of n marks in a row. The row is centred on x, unless it would then leave
+// the data area.
+func sideBySide(c draw.Canvas, x vg.Length, k, n int, pitch vg.Length) vg.Length {
+	half := pitch * vg.Length(n-1) / 2
+	return max(c.Min.X, min(x-half, c.Max.X-2*half)) + pitch*vg.Length(k)
+}

@@ -232,7 +232,7 @@ func (a Axis) tickers(axis *plot.Axis, vertical bool) []plot.Ticker {
 		powers := powersOnly{ticker, a.unit()}
 		tickers = append(tickers, ticker, powers)
 		if _, zero := scale.(zeroLog); zero {
-			tickers = append(tickers, withoutLowest{powers})
+			tickers = append(tickers, withoutLowest{powers}, sparse{ticker, 2}, sparse{ticker, 3})
 		}
 		return tickers
 	}

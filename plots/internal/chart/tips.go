@@ -23,10 +23,11 @@ func (pl *Plot) Tips(tips func(c draw.Canvas) []canvas.Tip) {
 func (pl *Plot) PointTips(points []XY, text func(i int) string) {
 	pl.Tips(func(c draw.Canvas) (tips []canvas.Tip) {
 		for i, at := range Project(&c, pl.Plot, points) {
+			isShown := c.Contains(at)
 			if math.IsNaN(points[i].Y) {
-				at.Y = gapHeight(pl.P, c)
+				at.Y, isShown = gapHeight(pl.P, c), c.ContainsX(at.X)
 			}
-			if !math.IsNaN(points[i].X) && c.Contains(at) {
+			if !math.IsNaN(points[i].X) && isShown {
 				tips = append(tips, canvas.Tip{Rectangle: vg.Rectangle{Min: at, Max: at}, Text: text(i)})
 			}
 		}
