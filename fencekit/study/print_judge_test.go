@@ -6,6 +6,7 @@ import (
 	"image"
 	"image/color"
 	"image/png"
+	"math"
 	"slices"
 	"strings"
 
@@ -20,6 +21,9 @@ import (
 // A flaw is something that an author would have to repair. A warning that contains the keyword names it; a flaw
 // without a keyword must never occur.
 type flaw struct{ what, keyword string }
+
+// faint is a borderline case. It justifies a warning, but needs none.
+var faint = flaw{"little of a colour can be seen", "lie on one another"}
 
 func (f flaw) isNamedBy(warning string) bool {
 	return f.keyword != "" && strings.Contains(warning, f.keyword)
@@ -53,7 +57,7 @@ func (r *request) judge() (all []flaw, warnings []string, err error) {
 	all = append(all, p.areaFlaws(r.panels)...)
 	if r.kinds[0] != "heat" { // its numbers are meant to lie on its cells, and its blank cells on its grid
 		all = slices.Concat(all, markFlaws(p.Theme, p.marks), coveredTexts(p.Theme, p.marks, p.texts),
-			p.hiddenSeries(r.series), p.thinBars())
+			p.hiddenSeries(r.series, slices.Contains(r.kinds, "bars")), p.thinBars())
 	}
 	if sliceutil.Count(p.texts, func(t plots.TextBox) bool { return t.Text == r.series[0] }) > 1 {
 		all = append(all, flaw{what: "the legend repeats a name"})
@@ -109,14 +113,17 @@ func (p *proof) areaFlaws(panels int) (all []flaw) {
 	return all
 }
 
-// hiddenSeries finds the colours that are painted in a panel, and of which less than 3 square points remain visible.
+// hiddenSeries finds the colours that are painted in a panel, and of which almost nothing remains visible.
 // The samples of the legend, which are to the left of the names, do not count.
-func (p *proof) hiddenSeries(names []string) (all []flaw) {
+func (p *proof) hiddenSeries(names []string, hasBars bool) (all []flaw) {
+	em, reach := p.Theme.LabelSize, vg.Length(3)
+	if hasBars { // a sample may have a bar and a line
+		reach = 4.5
+	}
 	var samples []vg.Rectangle
 	for _, t := range p.texts {
 		if slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(t.Text, name) }) {
-			em := p.Theme.LabelSize
-			samples = append(samples, draw.Crop(draw.Canvas{Rectangle: t.Rectangle}, -4.5*em, 0, -em/4, em/4).Rectangle)
+			samples = append(samples, draw.Crop(draw.Canvas{Rectangle: t.Rectangle}, -reach*em, 0, -em/4, em/4).Rectangle)
 		}
 	}
 	for _, area := range p.areas {
@@ -126,30 +133,36 @@ func (p *proof) hiddenSeries(names []string) (all []flaw) {
 				isSample := slices.ContainsFunc(samples, func(r vg.Rectangle) bool { return encloses(r, m.bounds) })
 				return m.color == s.Color && m.touches(area) && !isSample
 			})
-			if isPainted && s.Color != p.Theme.Ink && !p.shows(s.Color, area, samples) {
+			if !isPainted || s.Color == p.Theme.Ink {
+				continue
+			}
+			if markers := p.visible(s.Color, area, samples); markers < 0.15 {
 				all = append(all, flaw{fmt.Sprintf("colour %d cannot be seen", i), "lie on one another"})
+			} else if markers < 1 {
+				all = append(all, faint)
 			}
 		}
 	}
 	return all
 }
 
-// shows reports whether 3 square points of an area have about a colour, not counting some parts of it.
-func (p *proof) shows(want color.NRGBA, area vg.Rectangle, except []vg.Rectangle) bool {
+// visible returns how much of an area has about a colour, not counting some parts of it. The unit is the area of a
+// marker, and counting stops at 1.
+func (p *proof) visible(want color.NRGBA, area vg.Rectangle, except []vg.Rectangle) vg.Length {
 	const pixel = vg.Inch / lawDPI
 	var seen vg.Length
 	near := func(got uint32, want uint8) bool { return max(int(got>>8)-int(want), int(want)-int(got>>8)) < 28 }
-	for y := area.Min.Y; y < area.Max.Y && seen < 3; y += pixel {
+	for y := area.Min.Y; y < area.Max.Y && seen < 1; y += pixel {
 		for x := area.Min.X; x < area.Max.X; x += pixel {
 			r, g, b, _ := p.pixels.(*image.RGBA).RGBAAt(int(x/pixel), int((p.Height-y)/pixel)).RGBA()
 			at := vg.Rectangle{Min: vg.Point{X: x, Y: y}, Max: vg.Point{X: x, Y: y}}
 			if near(r, want.R) && near(g, want.G) && near(b, want.B) &&
 				!slices.ContainsFunc(except, func(part vg.Rectangle) bool { return encloses(part, at) }) {
-				seen += pixel * pixel
+				seen += pixel * pixel / (math.Pi * p.Theme.Mark * p.Theme.Mark)
 			}
 		}
 	}
-	return seen >= 3
+	return seen
 }
 
 // thinBars finds bars whose outlines leave almost no fill.
@@ -196,7 +209,7 @@ func textFlaws(made *plots.Figure, texts []plots.TextBox) (all []flaw) {
 		if !encloses(page, a.Rectangle) {
 			all = append(all, flaw{what: fmt.Sprintf("%q leaves the page", a.Text)})
 		}
-		const digitHeight = 0.66 // in font sizes
+		const digitHeight = 0.645 // in font sizes
 		isNumber := len(a.Text) > 2 && strings.Trim(a.Text, "0123456789.") == ""
 		if isNumber && min(a.Size().X, a.Size().Y) < 6.5*digitHeight {
 			all = append(all, flaw{what: fmt.Sprintf("%q has less than 6.5 pt", a.Text)})

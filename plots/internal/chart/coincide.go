@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"cmp"
 	"slices"
 
 	"gonum.org/v1/plot"
@@ -30,46 +31,90 @@ func (pl *Plot) AddCourse(c Course) { pl.courses = append(pl.courses, c) }
 // mostNested is the number of markers that can be told apart at one point.
 const mostNested = 4
 
-// revealCoinciding draws the series again that hide one another.
+// revealCoinciding draws the series again that hide one another, and records a flaw if that does not help.
 func (pl *Plot) revealCoinciding(data draw.Canvas, _ *plot.Plot) {
-	var groups [][]projected
-	for _, c := range pl.courses {
-		next := pl.project(data, c)
-		i := slices.IndexFunc(groups, func(g []projected) bool { return next.hides(g[0], 0.7*pl.P.Line) })
+	all := sliceutil.Map(pl.courses, func(c Course) *projected { return pl.project(data, c) })
+	var groups [][]*projected
+	for _, c := range all {
+		i := slices.IndexFunc(groups, func(g []*projected) bool { return c.hides(g[0], 0.7*pl.P.Line) })
 		if i < 0 {
 			i, groups = len(groups), append(groups, nil)
 		}
-		groups[i] = append(groups[i], next)
+		groups[i] = append(groups[i], c)
 	}
+	isVisible := true
 	for _, group := range groups {
-		if len(group) > 1 && !pl.reveal(data, group) {
-			pl.P.Found.AddFlaw("series lie on one another, so some cannot be seen; draw fewer, or give each a facet")
+		hasNested := nest(group)
+		if len(group) > 1 && !pl.takeTurns(data, group) && !hasNested {
+			isVisible = false
 		}
+	}
+	buried := buriedPoints(all, pl.P.Mark)
+	for k, c := range buried {
+		c.growth = 1 - vg.Length(k)/vg.Length(len(buried))
+	}
+	if len(groups) < len(all) || buried != nil {
+		slices.SortStableFunc(all, func(a, b *projected) int { return cmp.Compare(b.growth, a.growth) })
+		for _, c := range all {
+			sized := *pl.P
+			sized.Mark *= 1 + c.growth
+			Markers(&sized, c.Markers, c.Style)(data, pl.Plot)
+		}
+	}
+	if _, isTrial := data.Canvas.(*Placer); !isTrial && (!isVisible || len(buried) >= mostNested) {
+		pl.P.Found.AddFlaw("series lie on one another, so some are hard to see; draw fewer, or give each a facet")
 	}
 }
 
-// reveal draws a group of coinciding series again, and reports whether all of them can then be seen.
-func (pl *Plot) reveal(data draw.Canvas, group []projected) bool {
-	p, n, top := pl.P, len(group), group[len(group)-1].Line
-	isVisible := n == 2 && len(top.Dashes) > 0 && !slices.Equal(top.Dashes, group[0].Line.Dashes)
-	if group[0].Path != nil && !isVisible {
-		turn := min(14*p.Line, group[0].length/vg.Length(2*n))
-		for k, c := range group {
-			ground := draw.LineStyle{Color: p.Background, Width: 1.2 * c.Line.Width}
-			Steps(c.Path, inTurn(ground, turn, k, n))(data, pl.Plot)
-			Steps(c.Path, inTurn(c.Line, turn, k, n))(data, pl.Plot)
-		}
-		isVisible = turn >= 2*p.Line
+// nest enlarges the lower markers of coinciding series, and reports whether it could. A marker at most doubles, or it
+// could reach the tick labels.
+func nest(group []*projected) bool {
+	n := len(group)
+	if n > mostNested || group[0].Markers == nil {
+		return false
 	}
-	hasNested := n <= mostNested && group[0].Markers != nil
 	for k, c := range group {
-		sized := *p
-		if hasNested {
-			sized.Mark *= 1 + vg.Length(n-1-k)/2
-		}
-		Markers(&sized, c.Markers, c.Style)(data, pl.Plot)
+		c.growth = vg.Length(n-1-k) / vg.Length(max(2, n-1))
 	}
-	return isVisible || hasNested
+	return true
+}
+
+// takeTurns draws the lines of coinciding series again, and reports whether all of them can then be seen.
+func (pl *Plot) takeTurns(data draw.Canvas, group []*projected) bool {
+	p, n, top := pl.P, len(group), group[len(group)-1].Line
+	if group[0].Path == nil {
+		return false
+	}
+	if n == 2 && len(top.Dashes) > 0 && !slices.Equal(top.Dashes, group[0].Line.Dashes) {
+		return true // the lower line shows between the dashes
+	}
+	share := group[0].length / vg.Length(n)
+	turn := min(14*p.Line, max(share/2, 7*p.Line), share)
+	for k, c := range group {
+		ground, line := draw.LineStyle{Color: p.Background, Width: 1.2 * c.Line.Width}, c.Line
+		if turn < 7*p.Line { // it would hold too little of a pattern
+			line.Dashes = nil
+		}
+		Steps(c.Path, inTurn(ground, turn, k, n))(data, pl.Plot)
+		Steps(c.Path, inTurn(line, turn, k, n))(data, pl.Plot)
+	}
+	return turn >= 2*p.Line
+}
+
+// buriedPoints returns the series of a few points, without a line, that are all under two or more later markers.
+func buriedPoints(all []*projected, radius vg.Length) (buried []*projected) {
+	for i, c := range all {
+		isFree := func(at vg.Point) bool {
+			isNear := func(q vg.Point) bool { return distance(q, at) < 1.2*radius }
+			covers := func(later *projected) bool { return slices.ContainsFunc(later.markers, isNear) }
+			return sliceutil.Count(all[i+1:], covers) < 2
+		}
+		isFew := len(c.markers) > 0 && len(c.markers) <= samples
+		if c.length == 0 && c.growth == 0 && isFew && !slices.ContainsFunc(c.markers, isFree) {
+			buried = append(buried, c)
+		}
+	}
+	return buried
 }
 
 // inTurn returns a style that draws only the k-th of every n stretches of a length.
@@ -95,18 +140,22 @@ func inTurn(style draw.LineStyle, length vg.Length, k, n int) draw.LineStyle {
 // projected is a Course on the canvas. It has a limited number of points, so that comparing two is cheap.
 type projected struct {
 	Course
-	lines   [][]vg.Point // a marker is a line without a length
+	markers []vg.Point
+	lines   [][]vg.Point // without a Path, each marker is a line of no length
 	length  vg.Length
 	samples []vg.Point // evenly spaced
+	growth  vg.Length  // of its markers, as a fraction of their size
 }
 
-func (pl *Plot) project(data draw.Canvas, c Course) projected {
-	const mostPoints, samples = 300, 12
-	out := projected{Course: c}
+// The number of points that a projected series keeps, and the number at which it is compared with others.
+const mostPoints, samples = 300, 12
+
+func (pl *Plot) project(data draw.Canvas, c Course) *projected {
+	out := &projected{Course: c}
+	out.markers = sliceutil.Where(Project(&data, pl.Plot, atMost(mostPoints, c.Markers)), data.Contains)
 	if c.Path == nil {
-		points := sliceutil.Where(Project(&data, pl.Plot, atMost(mostPoints, c.Markers)), data.Contains)
-		out.lines = sliceutil.Map(points, func(q vg.Point) []vg.Point { return []vg.Point{q, q} })
-		out.samples = atMost(samples, points)
+		out.lines = sliceutil.Map(out.markers, func(q vg.Point) []vg.Point { return []vg.Point{q, q} })
+		out.samples = atMost(samples, out.markers)
 		return out
 	}
 	for _, run := range runs(atMost(mostPoints, c.Path)) {
@@ -124,7 +173,7 @@ func (pl *Plot) project(data draw.Canvas, c Course) projected {
 }
 
 // hides reports whether a series passes within a distance of three quarters of an earlier one of its kind.
-func (c projected) hides(earlier projected, near vg.Length) bool {
+func (c *projected) hides(earlier *projected, near vg.Length) bool {
 	if (c.Path == nil) != (earlier.Path == nil) || len(earlier.samples) == 0 {
 		return false
 	}
@@ -140,7 +189,7 @@ func (c projected) hides(earlier projected, near vg.Length) bool {
 	return true
 }
 
-func (c projected) passes(r vg.Rectangle) bool {
+func (c *projected) passes(r vg.Rectangle) bool {
 	for _, line := range c.lines {
 		for i := 1; i < len(line); i++ {
 			if segmentCrosses(line[i-1], line[i], r) {
