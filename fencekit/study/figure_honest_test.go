@@ -167,7 +167,7 @@ func manyDesigns(t *testing.T, n int) Table {
 	csv := "design,x,y\n"
 	for i := range n {
 		for x := range i + 4 {
-			csv += fmt.Sprintf("d%d,%d,%d\n", i, x, i+x*x)
+			csv += fmt.Sprintf("d%d,%d,%d\n", i, x, 20*i+x*x)
 		}
 	}
 	return readText(t, csv, "design", "x")

@@ -46,6 +46,11 @@ func (r *request) judge() (all []flaw, warnings []string, err error) {
 	if p.Figure, err = r.figure.sized(); err != nil {
 		return nil, nil, err
 	}
+	for _, format := range []string{"pdf", "svg"} { // a trial layout must leave nothing in an encoder
+		if _, err := p.Bytes(format); err != nil {
+			return nil, nil, err
+		}
+	}
 	p.Warn = func(flaw string) { warnings = append(warnings, flaw) }
 	if err := p.paint(); err != nil {
 		return nil, nil, err

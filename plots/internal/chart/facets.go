@@ -350,7 +350,7 @@ func (c *Chart) withRoomForLabels(p *canvas.Renderer, dc draw.Canvas) *Chart {
 		return c
 	}
 	trial, longer := *p, *c
-	trial.Boxes, dc.Canvas = nil, canvas.Discard
+	trial.Typesetter, dc.Canvas = canvas.Typesetter{Key: p.Key}, canvas.Discard // no text may reach the encoder
 	for range roomSteps + 1 {
 		g, area, l := longer.arrangeFacets(&trial, dc)
 		if g.plots[0].labelsIn(g.places(area, l)[0]).blocked == nil {

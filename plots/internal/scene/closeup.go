@@ -37,10 +37,10 @@ func (b *leaseBuilder) isCloseUp() bool {
 // IsCloseUp reports whether the chart is a close-up.
 func (c *Chart) IsCloseUp() bool { return c.scene.closeUp }
 
-// ClientColor returns the colour of the i-th client of a race. The first two are a deep blue and a light green, which
-// are far apart in grey too. None resembles the colour of damage.
-func ClientColor(p *canvas.Renderer, i int) color.NRGBA {
-	series := []int{0, 7, 3, 5}
+// colorOf returns the colour of a client. The first two are a deep blue and a light green, which are far apart in grey
+// too. None resembles the colour of damage.
+func (b *leaseBuilder) colorOf(client string) color.NRGBA {
+	p, i, series := b.p, slices.Index(b.clients, client), []int{0, 7, 3, 5}
 	switch {
 	case i < 0 || i >= len(series):
 		return p.Muted
@@ -48,10 +48,6 @@ func ClientColor(p *canvas.Renderer, i int) color.NRGBA {
 		return canvas.Mix(p.Series[0].Color, canvas.RGB(0), 0.2)
 	}
 	return p.Series[series[i]%len(p.Series)].Color
-}
-
-func (b *leaseBuilder) colorOf(client string) color.NRGBA {
-	return ClientColor(b.p, slices.Index(b.clients, client))
 }
 
 // layOutCloseUp makes the lanes. Unless the user has chosen their order, the clients are in the order of their holds.
