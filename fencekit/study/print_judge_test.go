@@ -257,7 +257,7 @@ func coveredTexts(theme plots.Theme, marks []mark, texts []plots.TextBox) (all [
 			}
 		}
 		if isHit {
-			all = append(all, flaw{fmt.Sprintf("%q lies on a mark", t.Text), "“" + strings.ReplaceAll(t.Text, "\n", " ")})
+			all = append(all, flaw{fmt.Sprintf("%q lies on a mark", t.Text), t.Text})
 		}
 	}
 	return all

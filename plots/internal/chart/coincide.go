@@ -101,13 +101,12 @@ func (pl *Plot) takeTurns(data draw.Canvas, group []*projected) bool {
 	return turn >= 2*p.Line
 }
 
-// buriedPoints returns the series of a few points, without a line, that are all under two or more later markers.
+// buriedPoints returns the series of a few points, without a line, of which each is exactly under a later
+// marker, or partly under two.
 func buriedPoints(all []*projected, radius vg.Length) (buried []*projected) {
 	for i, c := range all {
 		isFree := func(at vg.Point) bool {
-			isNear := func(q vg.Point) bool { return distance(q, at) < 1.2*radius }
-			covers := func(later *projected) bool { return slices.ContainsFunc(later.markers, isNear) }
-			return sliceutil.Count(all[i+1:], covers) < 2
+			return countNear(all[i+1:], at, radius/3) == 0 && countNear(all[i+1:], at, 1.2*radius) < 2
 		}
 		isFew := len(c.markers) > 0 && len(c.markers) <= samples
 		if c.length == 0 && c.growth == 0 && isFew && !slices.ContainsFunc(c.markers, isFree) {
@@ -115,6 +114,12 @@ func buriedPoints(all []*projected, radius vg.Length) (buried []*projected) {
 		}
 	}
 	return buried
+}
+
+// countNear counts the series that have a marker within a distance of a point.
+func countNear(all []*projected, at vg.Point, reach vg.Length) int {
+	isNear := func(q vg.Point) bool { return distance(q, at) < reach }
+	return sliceutil.Count(all, func(c *projected) bool { return slices.ContainsFunc(c.markers, isNear) })
 }
 
 // inTurn returns a style that draws only the k-th of every n stretches of a length.

@@ -353,7 +353,7 @@ func (c *Chart) withRoomForLabels(p *canvas.Renderer, dc draw.Canvas) *Chart {
 	trial.Typesetter, dc.Canvas = canvas.Typesetter{Key: p.Key}, canvas.Discard // no text may reach the encoder
 	for range roomSteps + 1 {
 		g, area, l := longer.arrangeFacets(&trial, dc)
-		if g.plots[0].labelsIn(g.places(area, l)[0]).blocked == nil {
+		if !g.plots[0].labelsIn(g.places(area, l)[0]).isBlocked {
 			return &longer
 		}
 		if !longer.Y.extend(true, roomStep) {

@@ -3,6 +3,7 @@ package cli_test
 import (
 	"image/png"
 	"maps"
+	"os"
 	"strings"
 	"testing"
 
@@ -169,4 +170,17 @@ func FuzzReadLength(f *testing.F) {
 			t.Errorf("%q: got %v", text, d)
 		}
 	})
+}
+
+func TestAFlawIsAWarningAndNotInTheCaption(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const flaw = "leave the data"
+	const args = "grid --trials 3 --vary lease=2s,3s --vary margin=0s,500ms --postures check --work 1s -o f.svg"
+	for size, want := range map[string]int{"": 0, " --width 2.5in --height 1.5in": 1} {
+		r := Says(t, args+size)
+		text, err := os.ReadFile("f.svg.txt")
+		if strings.Count(r.Errors, flaw) != want || err != nil || strings.Contains(string(text), flaw) {
+			t.Errorf("%q printed %q and wrote %q, %v", size, r.Errors, text, err)
+		}
+	}
 }

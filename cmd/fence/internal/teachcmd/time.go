@@ -67,7 +67,7 @@ func bandCommand(a *cli.App, name, question string, rows func(*trace.Log) (frame
 	chart plots.Band) *cobra.Command {
 	chart.Low, chart.High = "low_ms", "high_ms"
 	cmd := &cobra.Command{Use: name + " LOG", Short: question,
-		Long:    question + ".\nA picture is clearest with -n 1, and can show up to 7 clocks.",
+		Long:    question + ".\nA picture is clearest with -n 1, and can show up to 10 clocks.",
 		Example: "  fence time " + name + " clocksync/ntp -n 1 -o ntp.png"}
 	return runinput.OnLog(a, cmd, func(o *cli.Output, l *trace.Log) error {
 		f, err := rows(l)
