@@ -368,8 +368,8 @@ func describe(a *trace.Arrival, over overwrite.Verdict, fence int) verdict {
 	case over.Victim != "":
 		return verdict{"✗ newer work destroyed here|✗ destroyed", "newer work is destroyed", title, "bad"}
 	case over.HigherToken:
-		return verdict{"✗ work with a higher token overwritten|✗ overwritten", "work with a higher token is overwritten",
-			"A failover lost tokens. A lower token overwrote a higher one.", "bad"}
+		return verdict{"✗ work with a higher token overwritten|✗ overwritten",
+			"work with a higher token is overwritten", "A lower token overwrote a higher one.", "bad"}
 	case !a.Live:
 		return verdict{"✗ written without the lock|✗ no lock", "it has no lock any more, and the store takes it",
 			title, "bad"}

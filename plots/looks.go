@@ -23,8 +23,8 @@ var (
 	dashNames   = []string{"solid", "dashed", "dotted", "dashdot"}
 	markerNames = []string{"circle", "triangle", "square", "diamond", "ring", "box", "plus", "cross", "caret", "star",
 		"hourglass", "none"}
-	markerShapes = []Shape{Disc, Triangle, Square, Diamond, Ring, Box, Plus, Times, Caret, canvas.Star, canvas.Hourglass,
-		canvas.NoShape}
+	markerShapes = []Shape{Disc, Triangle, Square, Diamond, Ring, Box, Plus, Times, Caret, canvas.Star,
+		canvas.Hourglass, canvas.NoShape}
 )
 
 // Check returns an error that lists the valid choices if the colour, dash, marker or width is invalid.

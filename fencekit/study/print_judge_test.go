@@ -128,7 +128,8 @@ func (p *proof) hiddenSeries(names []string, hasBars bool) (all []flaw) {
 	var samples []vg.Rectangle
 	for _, t := range p.texts {
 		if slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(t.Text, name) }) {
-			samples = append(samples, draw.Crop(draw.Canvas{Rectangle: t.Rectangle}, -reach*em, 0, -em/4, em/4).Rectangle)
+			entry := draw.Crop(draw.Canvas{Rectangle: t.Rectangle}, -reach*em, 0, -em/4, em/4)
+			samples = append(samples, entry.Rectangle)
 		}
 	}
 	for _, area := range p.areas {

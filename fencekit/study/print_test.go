@@ -52,7 +52,7 @@ func TestAFlawIsNamedOnceAndNotInTheCaption(t *testing.T) {
 		if len(shot.Flaws) != want {
 			t.Errorf("the picture of a notebook has the flaws %q, want %d", shot.Flaws, want)
 		}
-		if bytes.Contains(nb.Must(f.Bytes("svg")), []byte(flaw)) || bytes.Contains(nb.Must(f.Bytes("txt")), []byte(flaw)) {
+		if bytes.Contains(append(nb.Must(f.Bytes("svg")), nb.Must(f.Bytes("txt"))...), []byte(flaw)) {
 			t.Error("the figure itself names the flaw")
 		}
 	}
@@ -82,8 +82,9 @@ func TestTheKeyOfARaceAvoidsTheLabelOfItsAxis(t *testing.T) {
 	checkLegible(t, slide)
 	texts := nb.Must(slide.Figure().Texts())
 	label := sliceutil.Where(texts, func(b plots.TextBox) bool { return b.Text == "Time (s)" })[0]
-	left := sliceutil.Count(texts, func(b plots.TextBox) bool { return b.Min.Y < label.Max.Y && b.Max.X < label.Min.X })
-	right := sliceutil.Count(texts, func(b plots.TextBox) bool { return b.Min.Y < label.Max.Y && b.Min.X > label.Max.X })
+	lastRow := sliceutil.Where(texts, func(b plots.TextBox) bool { return b.Min.Y < label.Max.Y })
+	left := sliceutil.Count(lastRow, func(b plots.TextBox) bool { return b.Max.X < label.Min.X })
+	right := sliceutil.Count(lastRow, func(b plots.TextBox) bool { return b.Min.X > label.Max.X })
 	if left == 0 || right == 0 {
 		t.Errorf("the key has %d entries to the left of the label and %d to its right, want some of each", left, right)
 	}
