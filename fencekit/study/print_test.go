@@ -76,6 +76,15 @@ func TestHeatMapNumbersLoseDigitsBeforeTheyShrink(t *testing.T) {
 	wantTexts(t, FromStructs(cells, "x", "y").Heatmap("x", "y", "z").For("ieee").Size("3.2in", ""), "10.1k", "13.2k")
 }
 
+func TestTheYLabelsOfAStackOnASlideStayApart(t *testing.T) {
+	panel := systemsTable(3, func(s, x int) float64 { return float64(s + x) }).Plot("x", "y").YLabel("Writes aborted")
+	texts := nb.Must(Stack(panel, panel, panel).TypeSize(18).Size("9in", "5in").Figure().Texts())
+	labels := sliceutil.Where(texts, func(b plots.TextBox) bool { return strings.HasPrefix(b.Text, "Writes") })
+	if len(labels) != 3 || labels[0].Min.Y-labels[1].Max.Y < 9 || labels[1].Min.Y-labels[2].Max.Y < 9 {
+		t.Errorf("the labels are at %v", labels)
+	}
+}
+
 func TestTheKeyOfARaceAvoidsTheLabelOfItsAxis(t *testing.T) {
 	table := Sweep("postures=unprotected,check,fencing", "lease=5s", "margin=500ms", "trials=200")
 	slide := table.Race("work_destroyed").TypeSize(18).Size("9in", "5in")
