@@ -102,11 +102,13 @@ func (pl *Plot) takeTurns(data draw.Canvas, group []*projected) bool {
 }
 
 // buriedPoints returns the series of a few points, without a line, of which each is exactly under a later
-// marker, or partly under two.
+// marker, or partly under two filled ones.
 func buriedPoints(all []*projected, radius vg.Length) (buried []*projected) {
+	isFilled := func(c *projected) bool { return c.Style.Shape != canvas.Ring && c.Style.Shape != canvas.Box }
 	for i, c := range all {
+		later, filled := all[i+1:], sliceutil.Where(all[i+1:], isFilled)
 		isFree := func(at vg.Point) bool {
-			return countNear(all[i+1:], at, radius/3) == 0 && countNear(all[i+1:], at, 1.2*radius) < 2
+			return countNear(later, at, radius/3) == 0 && countNear(filled, at, 1.2*radius) < 2
 		}
 		isFew := len(c.markers) > 0 && len(c.markers) <= samples
 		if c.length == 0 && c.growth == 0 && isFew && !slices.ContainsFunc(c.markers, isFree) {
