@@ -50,7 +50,6 @@ func (w *worker) newRow() userparams.Row {
 	for _, parameter := range fencekit.Parameters() {
 		values[parameter.Name] = parameter.Get(&w.job.Params)
 	}
-	values["warm-up"] = w.warmUp().String()
 	delete(values, "margin")
 	maps.Copy(values, w.job.Own)
 	return userparams.NewRow(values)

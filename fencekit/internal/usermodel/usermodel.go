@@ -25,14 +25,19 @@ type Model struct {
 	NewJudge func(Job) Judge
 	// HasFaults reports whether the schedules are edited.
 	HasFaults bool
+	// History is the most that a posture consults. The automatic warm-up fills it.
+	History History
 	// NewTimelines returns a function that simulates a seed under the job's only posture, for one goroutine. It ignores
 	// the job's margins, and calls no metric.
 	NewTimelines func(Job) func(seed uint64) *lease.Timeline
 }
 
+// History counts the last writes and pauses that a client consults.
+type History struct{ Writes, Pauses int }
+
 // Job describes the results that are wanted for each seed. With early release it has only the margin of Params.
 type Job struct {
-	Params   lease.Params
+	Params   lease.Params      // with the chosen warm-up, and never [lease.AutoWarmUp]
 	Own      map[string]string // the values of the user's own parameters
 	Postures []lease.Posture
 	Margins  [][]time.Duration // by posture
