@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/internal/hits"
 	"fence/fencekit/interval"
 	"fence/fencekit/lease"
 	"fence/internal/experiment/postureinfo"
@@ -58,7 +59,8 @@ func (u rateUnit) rate(k lease.Counter) *rate {
 		return v
 	}
 	return &rate{name: k.String() + u.suffix, kind: frame.RoleRate, meta: u.meta(k.String(), meaningOf(k).Unit), of: of,
-		hits: func(r *weightedRow) int { return r.events[k].hits }}
+		hits: func(r *weightedRow) int { return r.events[k].hits },
+		sums: func(r *row) (hits.Cell, bool) { return u.sums(r, k) }}
 }
 
 func (u rateUnit) meta(counter, events string) frame.Meta {
@@ -71,6 +73,7 @@ func weightedRates(metrics []string, baseline string) []*rate {
 	list := []*rate{{name: "abort_pct", kind: frame.RoleShare,
 		meta: documented("abort_pct", weightedMethod),
 		of:   func(r *row) interval.Interval { return r.weighted.abortShare().times(100).interval() },
+		sums: func(r *row) (hits.Cell, bool) { return r.weighted.abortSums() },
 		hits: func(r *weightedRow) int { return r.events[lease.Aborted].hits }}}
 	for _, unit := range []rateUnit{perWrite, perYear, perTrial} {
 		for _, k := range damage {
@@ -82,22 +85,25 @@ func weightedRates(metrics []string, baseline string) []*rate {
 			meta: frame.Meta{Unit: meaningOf(k).Unit + " per trial", Meaning: differenceMeaning(k.String(), baseline),
 				Method: weightedPaired},
 			of:   func(r *row) interval.Interval { return r.weighted.difference(k).interval() },
+			sums: func(r *row) (hits.Cell, bool) { return r.weighted.differenceSums(k) },
 			hits: func(r *weightedRow) int { return r.events[k].hits + r.baseline.events[k].hits }})
 	}
 	for _, k := range ratioCounters {
 		list = append(list, perHour.rate(k), perMillion.rate(k))
 	}
 	for k, name := range metrics {
-		hits := func(r *weightedRow) int { return r.metrics[k].all.deviations.hits() }
+		deviations := func(r *weightedRow) int { return r.metrics[k].all.deviations.hits() }
 		list = append(list,
 			&rate{name: name, kind: frame.RoleEstimate,
 				meta: metricMeta(name, "mean of your metric "+name, weightedMethod),
 				of:   func(r *row) interval.Interval { return r.weighted.metric(k).interval() },
-				hits: hits},
+				sums: func(r *row) (hits.Cell, bool) { return r.weighted.metrics[k].all.sums(r.weighted.usual[k]) },
+				hits: deviations},
 			&rate{name: name + "_diff", kind: frame.RoleDifference,
 				meta: metricMeta(name, differenceMeaning(name, baseline), weightedPaired),
 				of:   func(r *row) interval.Interval { return r.weighted.metricDifference(k).interval() },
-				hits: func(r *weightedRow) int { return hits(r) + hits(r.baseline) }})
+				sums: func(r *row) (hits.Cell, bool) { return r.weighted.metrics[k].paired.sums(0) },
+				hits: func(r *weightedRow) int { return deviations(r) + deviations(r.baseline) }})
 	}
 	for i, q := range list {
 		q.at = i

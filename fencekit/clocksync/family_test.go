@@ -121,6 +121,10 @@ func TestErrorIsHalfTheAsymmetry(t *testing.T) {
 	}
 }
 
+func errorQuantile(share float64) func(*trace.Log) float64 {
+	return quantile(errorsOf, share, "", "", "").Of
+}
+
 func TestRefinementsPay(t *testing.T) {
 	var errors []float64
 	for _, algorithm := range []string{"cristian-best", "cristian-average", "cristian-handling", "cristian"} {

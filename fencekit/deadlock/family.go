@@ -18,6 +18,7 @@ var Family = protocol.Family{
 	Reads:      "hold wait got free declare-deadlock abort give-up commit",
 	Fields:     "lock members victim txn mode scope reason wounds",
 	Algorithms: algorithms, Rules: rules, Measures: measures, Counters: counters, Reject: reject, Sketch: sketch, Graphs: Graphs,
+	RunLength: workload.RunLength,
 	Knobs: sliceutil.Where(workload.Knobs(
 		protocol.Knob{Name: "sites", Explored: "3"},
 		protocol.Knob{Name: "programs", Explored: ring},

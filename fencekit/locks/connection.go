@@ -80,7 +80,7 @@ func (c *client) disconnect(env *sim.Env) {
 
 // askAfterError makes a waiter ask again soon. One that the service wakes would otherwise wait far too long.
 func (c *client) askAfterError(env *sim.Env) {
-	wait := c.look.Draw(env.Rand())
+	wait := c.nextLook(env)
 	if c.behavior.Waiting != lockspec.Polls {
 		wait = min(wait, lockspec.Rejoin)
 	}

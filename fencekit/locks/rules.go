@@ -54,7 +54,8 @@ func beginsLate(l *trace.Log, write int) bool {
 
 // measure returns a counter of the audit.
 func measure(name, meaning string) protocol.Measure {
-	return protocol.Measure{Name: name, Label: perRun(name), Meaning: meaning, Of: counter(name)}
+	return protocol.Measure{Name: name, Label: perRun(name), Meaning: meaning, Of: counter(name),
+		FirstHalf: counterInFirstHalf(name)}
 }
 
 // abortMeasure is the cost of a margin.
@@ -63,6 +64,11 @@ var abortMeasure = protocol.Measure{Name: "abort_pct", Label: "writes aborted (%
 	Of: func(l *trace.Log) float64 {
 		aborted, hundreds := abortRatio(l)
 		return aborted / hundreds
+	},
+	FirstHalf: func(l *trace.Log) (aborted, hundreds float64) {
+		aborted, _ = counterInFirstHalf("aborted")(l)
+		sent, _ := counterInFirstHalf("sent")(l)
+		return aborted, (aborted + sent) / 100
 	}}
 
 func abortRatio(l *trace.Log) (aborted, hundreds float64) {
@@ -84,25 +90,50 @@ func counter(name string) func(*trace.Log) float64 {
 			return float64(n)
 		}
 		if n > 0 && leadOf(l) > 0 {
-			reports := auditedAroundLead(l)
-			before, _ := reports[0].Get(name)
-			after, _ := reports[1].Get(name)
-			n = after - before
+			n = countSinceWarmUp(l, auditedToEnd(l), name)
 		}
 		return float64(n)
 	}
 }
 
-// auditedAroundLead audits a log up to the start of its measured time, and up to the end of it.
-var auditedAroundLead = trace.Once(func(l *trace.Log) *[2]audit.Report {
-	var reports [2]audit.Report
-	measured := measuredTime(leadOf(l))
-	for i, end := range []time.Duration{measured.From, measured.To} {
-		n := sort.Search(len(l.Events), func(i int) bool { return l.Events[i].At >= end })
-		reports[i], _ = audit.Lease(&trace.Log{Header: l.Header, Events: l.Events[:n]}) // it accepted the whole log
+// counterInFirstHalf is like counter for [protocol.Measure.FirstHalf].
+func counterInFirstHalf(name string) func(*trace.Log) (amount, exposure float64) {
+	return func(l *trace.Log) (amount, exposure float64) {
+		n, ok := audited(l).Get(name)
+		if !ok || leadOf(l) == 0 {
+			return math.NaN(), math.NaN()
+		}
+		if early, ok := tallied(l, firstHalfPrefix+name); ok {
+			n = early
+		} else if n > 0 {
+			n = countSinceWarmUp(l, auditedToMiddle(l), name)
+		}
+		return float64(n), 0.5
 	}
-	return &reports
-})
+}
+
+// countSinceWarmUp returns the part of a report's counter that comes after the start of the measured time.
+func countSinceWarmUp(l *trace.Log, r *audit.Report, name string) int64 {
+	before, _ := auditedToStart(l).Get(name)
+	after, _ := r.Get(name)
+	return after - before
+}
+
+// These audit a log up to an instant of its measured time.
+var (
+	auditedToStart  = auditedUpTo(func(measured trace.Span) time.Duration { return measured.From })
+	auditedToMiddle = auditedUpTo(middleOf)
+	auditedToEnd    = auditedUpTo(func(measured trace.Span) time.Duration { return measured.To })
+)
+
+func auditedUpTo(instant func(measured trace.Span) time.Duration) func(*trace.Log) *audit.Report {
+	return trace.Once(func(l *trace.Log) *audit.Report {
+		end := instant(measuredTime(leadOf(l)))
+		n := sort.Search(len(l.Events), func(i int) bool { return l.Events[i].At >= end })
+		r, _ := audit.Lease(&trace.Log{Header: l.Header, Events: l.Events[:n]}) // it accepted the whole log
+		return &r
+	})
+}
 
 // sentMessages counts the messages of a run.
 func sentMessages(r *sim.Result) (n float64) {

@@ -66,43 +66,23 @@ func (f *Family) takeoverCountColumns(rows []cost) []frame.Column {
 // withLeaderNotes notes the runs without a leader in all cells of their rows, and unusual elections and takeovers in
 // the cells of their times.
 func withLeaderNotes(table frame.Frame, rows []*cost, o CostOptions) frame.Frame {
-	note := func(kind string, count int, noun, text, remedy string) []frame.Note {
-		if count == 0 {
-			return nil
+	add := func(c evidence.Count, count func(r *cost) int) {
+		if !slices.ContainsFunc(rows, func(r *cost) bool { return count(r) > 0 }) {
+			return
 		}
-		subject := frame.Counted(count, noun)
-		if len(o.Settings)*len(o.Algorithms) != 1 { // a caption gives only the largest
-			subject = "up to " + subject + " per setting"
-		}
-		return evidence.CaveatNotes(
-			evidence.Caveat{Kind: kind, Size: float64(count), Fact: subject + " " + text, Remedy: remedy})
-	}
-	if slices.ContainsFunc(rows, func(r *cost) bool { return r.noLeader > 0 }) {
-		table = table.WithNotes(func(i int) []frame.Note {
-			return note(evidence.NoLeader, rows[i].noLeader, "run",
-				"had no leader at the fault; such runs are excluded",
-				"let the fault come later, or in election/raft set head-start=yes")
+		concerns := func(column frame.Column) bool { return strings.HasPrefix(column.Name, c.Prefix) }
+		table = evidence.AddWhere(table, concerns, func(i int) []frame.Note {
+			return c.Notes(count(rows[i]), len(o.Settings)*len(o.Algorithms))
 		})
 	}
-	isDowntime := func(c frame.Column) bool { return strings.HasPrefix(c.Name, "leaderless_ms") }
-	table = evidence.AddWhere(table, isDowntime, func(i int) []frame.Note {
-		return note(evidence.Outlasted, rows[i].unelected, "run",
-			"ended before a new leader was elected, so the true times are longer", "raise watch or requests")
-	})
-	isTakeover := func(c frame.Column) bool { return strings.HasPrefix(c.Name, "takeover_s") }
-	return evidence.AddWhere(table, isTakeover, func(i int) []frame.Note {
-		r := rows[i]
-		notes := slices.Concat(
-			note(evidence.Waited, r.counts.waited, "takeover",
-				"had to wait for a restart, since every client was down", ""),
-			note(evidence.Outlasted, r.counts.unfinished, "takeover",
-				"outlasted the run, so the true times are longer", ""))
-		if o.Rows == takeoverRows { // no column counts them
-			notes = append(notes, note(evidence.Unfinished, o.Runs-r.ended, "run",
-				"reached a limit; such runs are excluded", "")...)
-		}
-		return notes
-	})
+	add(evidence.RunsWithoutLeader, func(r *cost) int { return r.noLeader })
+	add(evidence.UnelectedRuns, func(r *cost) int { return r.unelected })
+	add(evidence.WaitingTakeovers, func(r *cost) int { return r.counts.waited })
+	add(evidence.UnfinishedTakeovers, func(r *cost) int { return r.counts.unfinished })
+	if o.Rows == takeoverRows { // no column counts them
+		add(evidence.UnfinishedTakeoverRuns, func(r *cost) int { return o.Runs - r.ended })
+	}
+	return table
 }
 
 // withoutTakeovers names the settings that had no takeover, and so have no row, or returns "".

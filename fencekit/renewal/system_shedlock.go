@@ -24,6 +24,7 @@ func shedLock() *system {
 			Version: "ShedLock 7.9", Client: "ShedLock 7.9",
 			Loss:       lockspec.Loss{Patience: wholeLease},
 			Service:    lockspec.Service{Stamps: true},
+			Scheduled:  true,
 			TakeoverIf: "the task is scheduled every minute",
 		},
 		keepAlive: provider,

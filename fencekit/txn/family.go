@@ -64,9 +64,10 @@ var Family = protocol.Family{
 				"all deadlocks"},
 	),
 
-	Question: costQuestion,
-	Teaching: teaching,
-	Prevents: prevents,
+	Question:  costQuestion,
+	Teaching:  teaching,
+	RunLength: workload.RunLength,
+	Prevents:  prevents,
 }
 
 func init() { Family.Register() }

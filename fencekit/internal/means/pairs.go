@@ -55,3 +55,16 @@ func (p *Pairs) areCounts(kind Kind) bool {
 	whole := p.a.fractions+p.b.fractions == 0 && p.a.negative+p.b.negative == 0
 	return kind == Number && whole && (p.a.zeros+p.b.zeros > 0 || p.differences.mostlyZero())
 }
+
+// Subtract returns the interval for a minus b, which are independent. It uses the method of G. Y. Zou and A. Donner,
+// "Construction of confidence limits about effect measures: a general approach", Statistics in Medicine 27, 2008. If an
+// estimate is NaN, the result has only limits.
+func Subtract(a, b interval.Interval) interval.Interval {
+	length := func(x, y float64) float64 { return math.Sqrt(float64(x*x) + float64(y*y)) }
+	d := a.Estimate - b.Estimate
+	if math.IsNaN(d) {
+		return interval.Interval{Estimate: d, Low: a.Low - b.High, High: a.High - b.Low}
+	}
+	return interval.Interval{Estimate: d, Low: d - length(a.Estimate-a.Low, b.High-b.Estimate),
+		High: d + length(a.High-a.Estimate, b.Estimate-b.Low)}
+}

@@ -1,0 +1,123 @@
+package locks
+
+import (
+	"math"
+	"slices"
+	"testing"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/protocol"
+	"fence/internal/evidence"
+	"fence/internal/testenv"
+)
+
+func costsOf(t *testing.T, f *protocol.Family, algorithm string, n, runs int, knobs string) frame.Frame {
+	t.Helper()
+	table, err := f.Costs(t.Context(), protocol.CostOptions{Algorithms: []string{algorithm},
+		Settings: []protocol.Setting{setting(n, 0, knobs)}, Runs: runs})
+	if err != nil {
+		t.Fatalf("%s: %v", knobs, err)
+	}
+	return table
+}
+
+func takeoverOf(t *testing.T, algorithm string, n, runs int, knobs string) float64 {
+	return frame.Must(frame.Col[float64](costsOf(t, &Family, algorithm, n, runs, knobs), "takeover_s"))[0]
+}
+
+const slowPolls = "lead=1h write-every=0s lease=30s renew=10s crash-every=exp(6h) "
+
+// After a crash, the lease lasts 25 s on average. The first of nine standbys with random phases polls a tenth of their
+// period later.
+func TestStandbysPollAtRandomPhases(t *testing.T) {
+	testenv.Slow(t)
+	for _, look := range []string{"1m", "uniform(59s,61s)"} {
+		if got := takeoverOf(t, "plain", 10, 1000, slowPolls+"look="+look); math.Abs(got-31) > 2 {
+			t.Errorf("look=%s: the takeover lasts %v s, want about 31", look, got)
+		}
+	}
+}
+
+// The expectations are the results of version 0.9.0, which had no in-step.
+func TestChosenPhasesKeepTheReleasedTakeovers(t *testing.T) {
+	testenv.Slow(t)
+	for knobs, want := range map[string]float64{
+		"in-step=yes": 44.69894123850724, "start=0s": 47.26209381498701, "start=uniform(0s,1m)": 30.32508272985075,
+	} {
+		if got := takeoverOf(t, "plain", 10, 400, slowPolls+"look=1m "+knobs); got != want {
+			t.Errorf("%s: the takeover lasts %v s, want %v", knobs, got, want)
+		}
+	}
+	const scheduled = 458.7841616739445
+	got := takeoverOf(t, "shedlock", 3, 20, "renew=lease/2 lead=4h write-every=0s crash-every=exp(4h)")
+	if got != scheduled {
+		t.Errorf("shedlock: the takeover lasts %v s, want %v", got, scheduled)
+	}
+}
+
+// The first half of these runs lasts from 5 s to 55 s. The right answers are worked out by hand.
+func TestFirstHalvesOfScriptedRuns(t *testing.T) {
+	const pause = "stop-delay=2500ms|at 21.25s pause P1 for 20s"
+	for _, c := range []struct {
+		knobs, measure string
+		want           float64
+	}{
+		{"", "sent", 50}, {"", "renewals_per_hour", 25},
+		{pause, "lost_per_hour", 1}, {pause, "both_held", 1}, {pause, "unlocked_applied", 3},
+		{"stop-delay=2500ms|at 61.25s pause P1 for 20s", "both_held", 0},
+		{"|at 21s crash P1", "takeover_s", 9.5}, {"|at 71s crash P1", "takeover_s", 0},
+		{"|at 51s crash P1", "leaderless_pct", 4},
+	} {
+		m := Family.Measures[slices.IndexFunc(Family.Measures, func(m protocol.Measure) bool { return m.Name == c.measure })]
+		if got, _ := m.FirstHalf(run(t, "plain", 2, 1, steady+c.knobs)); math.Abs(got-c.want) > 1e-6 {
+			t.Errorf("%s with %q: the first half has %v, want %v", c.measure, c.knobs, got, c.want)
+		}
+	}
+}
+
+// The remedy of the caveat states both halves, so equal notes mean that the journal counts them as the full log does.
+func TestAbridgedLogsGiveTheSameHalves(t *testing.T) {
+	logged := Family
+	logged.Title = "a modified family, which gets no shortcuts"
+	for _, knobs := range []string{"P1.write-every=100ms", "P1.renew=200ms"} { // P1 leads first, and soon quits
+		knobs += " lead=2m lease=3s renew=1s P1.start=0s start=500ms P1.quit=40s"
+		got := evidence.Caveats(costsOf(t, &Family, "plain", 2, 6, knobs))
+		want := evidence.Caveats(costsOf(t, &logged, "plain", 2, 6, knobs))
+		isUnsettled := func(c evidence.Caveat) bool { return c.Fact == evidence.Unsettled("", 0, 0, "").Fact }
+		if !slices.Equal(got, want) || !slices.ContainsFunc(got, isUnsettled) {
+			t.Errorf("%s: abridged logs give %v, and full ones %v", knobs, got, want)
+		}
+	}
+}
+
+func TestAFaultThatFewRunsHadGetsACaveat(t *testing.T) {
+	for _, c := range []struct{ algorithm, knobs, fault string }{
+		{"plain", "crash-every", "crashes"}, {"plain", "P2.crash-every", "crashes"},
+		{"plain", "pause=1s pause-every", "pauses"}, {"plain", "failover-every", "failovers"},
+		{"plain", "outage=1s outage-every", "outages"}, {"plain", "outage=1s outage-kind=hold outage-every", "outages"},
+		{"etcd", "outage=1s outage-kind=hold outage-every", "outages"},
+	} {
+		for every, want := range map[string][]string{"exp(1000h)": {c.fault}, "exp(1m)": nil} {
+			knobs := "lead=3m lease=6s renew=2s write-every=0s " + c.knobs + "=" + every
+			got := evidence.Texts(costsOf(t, &Family, c.algorithm, 2, 8, knobs).Notes(), evidence.RareFault)
+			if !slices.Equal(got, want) {
+				t.Errorf("%s with %s: the rare faults are %q, want %q", c.algorithm, knobs, got, want)
+			}
+		}
+	}
+}
+
+func TestTheFirstLeaderMattersIfClientsDifferAndSeldomCrash(t *testing.T) {
+	for knobs, want := range map[string]bool{
+		"P1.pause-every=exp(30m) crash-every=exp(12h)": true,
+		"P1.pause-every=exp(30m)":                      true,
+		"P1.pause-every=exp(30m) crash-every=exp(10m)": false,
+		"pause-every=exp(30m) crash-every=exp(12h)":    false,
+	} {
+		table := costsOf(t, &Family, "plain", 3, 1, "lead=1h lease=15s renew=5s write-every=0s pause=30s "+knobs)
+		notes := frame.Must(table.Column("lost_per_hour")).Notes(0)
+		if got := evidence.OfKind(notes, evidence.Warning) != nil; got != want {
+			t.Errorf("%s: caveat = %v, want %v", knobs, got, want)
+		}
+	}
+}

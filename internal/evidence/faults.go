@@ -1,0 +1,22 @@
+package evidence
+
+import (
+	"fmt"
+
+	"fence/fencekit/frame"
+)
+
+// LeastRunsWithFault is the number of runs in which a recurring fault must occur. Intervals follow from the spread of
+// the runs, so they cannot allow for a fault that hardly any run had.
+const LeastRunsWithFault = 3
+
+// RareFaultNotes returns the caveat and the count for a fault, such as "outages", that occurred in some runs. It
+// returns nil if those are enough.
+func RareFaultNotes(fault string, runs float64) []frame.Note {
+	if runs >= LeastRunsWithFault {
+		return nil
+	}
+	fact := fmt.Sprintf("fewer than %d runs had %s, so the intervals may omit their effect", LeastRunsWithFault, fault)
+	notes := CaveatNotes(Caveat{Kind: RareFaultCaveat, Fact: fact, Remedy: "raise runs or lead"})
+	return append(notes, frame.Note{Kind: RareFault, Text: fault, Value: runs})
+}
