@@ -1,0 +1,150 @@
+package study
+
+import (
+	"fmt"
+	"math"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/locks"
+	"fence/fencekit/mutex"
+	"fence/fencekit/ordering"
+	"fence/fencekit/protocol"
+	"fence/internal/evidence"
+	"fence/internal/experiment/rareresult"
+	"fence/internal/sliceutil"
+	"fence/internal/testenv"
+)
+
+// inParts returns some sweeps of a family with consecutive seeds, in one table.
+func inParts(f *protocol.Family, count, runs int, words string) Table {
+	return Concat("", sliceutil.Map(sliceutil.UpTo(count), func(i int) Table {
+		return SweepFamily(f, strings.Fields(fmt.Sprintf("%s runs=%d seed=%d", words, runs, 1+i*runs))...)
+	})...)
+}
+
+func caveatsOf(t Table, column string) []evidence.Caveat {
+	return evidence.Caveats(frame.Must(t.f.Select(column)))
+}
+
+func TestPooledPartsHaveTheCaveatsOfOneSweep(t *testing.T) {
+	const lead = "algorithm=plain lease=3s renew=1s write-every=0s lead=2m "
+	for _, c := range []struct {
+		family        *protocol.Family
+		words, column string
+		want          int // caveats
+	}{
+		{&mutex.Family, "algorithm=bakery n=4 loss=0.01", "messages_per_entry", 1},
+		{&locks.Family, lead + "n=1 crash-every=exp(1m) downtime=5s", "takeover_s", 1},
+		{&locks.Family, lead + "outage-every=exp(1000h) outage=5s", "leaderless_pct", 1},
+		{&locks.Family, lead + "outage-every=exp(12m) outage=5s", "leaderless_pct", 0},
+	} {
+		want := caveatsOf(inParts(c.family, 1, 48, c.words), c.column)
+		got := caveatsOf(inParts(c.family, 8, 6, c.words).GroupBy("algorithm").Mean(c.column), c.column)
+		if !slices.Equal(got, want) || len(want) != c.want {
+			t.Errorf("%s: the parts have %v, and one sweep %v, want %d", c.words, got, want, c.want)
+		}
+	}
+}
+
+func TestAPooledShareCountsOnlyDecidedRuns(t *testing.T) {
+	const column, words = "violated_no_version_skipped_pct", "algorithm=snapshots n=3"
+	got := rareresult.LimitsOf(inParts(&ordering.Family, 3, 10, words).GroupBy("algorithm").Mean(column).f, column, 0)
+	want := rareresult.LimitsOf(inParts(&ordering.Family, 1, 30, words).f, column, 0)
+	if math.Abs(got.Estimate-want.Estimate) > 1e-9 {
+		t.Errorf("the parts give %v, and one sweep %v", got, want)
+	}
+}
+
+// A computed column inherits the sums of its source, which do not describe it.
+func TestSumsAreNotUsedForAnotherValue(t *testing.T) {
+	all := inParts(&mutex.Family, 4, 10, "algorithm=token-ring load=0.1")
+	doubled := sliceutil.Map(frame.Must(frame.Col[float64](all.f, "messages_per_entry")), func(x float64) float64 {
+		return 2 * x
+	})
+	want := 2 * rareresult.LimitsOf(all.GroupBy("algorithm").Mean("messages_per_entry").f, "messages_per_entry", 0).Estimate
+	all.f = evidence.WithValues(all.f, all.column("messages_per_entry"), doubled)
+	got := rareresult.LimitsOf(all.GroupBy("algorithm").Mean("messages_per_entry").f, "messages_per_entry", 0).Estimate
+	if math.Abs(got-want) > 1e-9*want {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestPooledRareTrialsLowerTheLimitOfAnUnseenEvent(t *testing.T) {
+	testenv.Slow(t)
+	const column = "work_destroyed_per_write"
+	sweep := func(trials, seed int) Table {
+		return sweepWith(fmt.Sprintf("postures=check margin=2500ms pause=lognormal(20ms,1) sources=pauses "+
+			"sampling=rare trials=%d seed=%d", trials, seed))
+	}
+	all := Concat("", sliceutil.Map(sliceutil.UpTo(8), func(i int) Table { return sweep(2048, 1+2048*i) })...)
+	got := rareresult.LimitsOf(all.GroupBy("posture").Mean(column).f, column, 0)
+	want := rareresult.LimitsOf(sweep(8*2048, 1).f, column, 0)
+	if !math.IsNaN(got.Estimate) || !math.IsNaN(want.Estimate) || math.Abs(got.High-want.High) > want.High/5 {
+		t.Errorf("the parts give %v, and one sweep %v, want only upper limits that are close", got, want)
+	}
+}
+
+func TestReleasedPartsStillPool(t *testing.T) {
+	read := func(name string) Table {
+		return Concat("", Read(filepath.Join(releasedFolder, "0.9.0", name+"-part0.csv")),
+			Read(filepath.Join(releasedFolder, "0.9.0", name+"-part1.csv")))
+	}
+	const column = "work_destroyed_per_write"
+	pooled := read("rare").GroupBy("posture").Mean(column, "trials")
+	got := rareresult.LimitsOf(pooled.f, column, 0)
+	want := rareresult.LimitsOf(sweepWith("postures=check pause=lognormal(20ms,1) sources=pauses sampling=rare "+
+		"trials=40960").f, column, 0)
+	if math.Abs(got.Estimate/want.Estimate-1) > 0.01 || pooled.column("trials").Text(0) != "40960" {
+		t.Errorf("%s trials give %v, and one sweep %v", pooled.column("trials").Text(0), got, want)
+	}
+	const words = "algorithm=coordinator n=4 loss=0.01"
+	hung := read("mutex").GroupBy("algorithm").Mean("hung_runs").column("hung_runs").Text(0)
+	if want := inParts(&mutex.Family, 1, 100, words).column("hung_runs").Text(0); hung != want {
+		t.Errorf("%s runs hang, want %s", hung, want)
+	}
+}
+
+func TestAStrayPartIsNamed(t *testing.T) {
+	part := func(seed int, words string) Table {
+		return sweepWith(fmt.Sprintf("margin=0s,1s postures=check trials=50 seed=%d %s", seed, words))
+	}
+	const stray = "pause=exp(2s)"
+	saved := Read(filepath.Join(releasedFolder, "0.9.0", "rare-part1.csv"))
+	for _, c := range []struct {
+		name  string
+		parts []Table
+		by    string
+		want  string // in the only caveat about parts, or "" if there is none
+	}{
+		{"a stray", []Table{part(1, ""), part(51, stray), part(101, "")}, "margin", "seed 51"},
+		{"a stray that comes first", []Table{part(7, stray), part(57, ""), part(107, "")}, "margin", "seed 7"},
+		{"a file", []Table{part(1, ""), part(51, ""), saved}, "posture", "rare-part1.csv"},
+		{"equal parts", []Table{part(1, ""), part(51, "")}, "margin", ""},
+		{"a grouped setting", []Table{part(1, ""), part(51, stray)}, "pause", ""},
+		{"an average on the same seeds", []Table{part(1, ""), part(1, stray)}, "margin", ""},
+	} {
+		remedy := strayParts(Concat("", part(1, ""), part(51, stray)).origins(), Table{})[0].Remedy
+		mean := Concat("", c.parts...).GroupBy(c.by).Mean("abort_pct")
+		found := sliceutil.Where(caveatsOf(mean, "abort_pct"), func(c evidence.Caveat) bool { return c.Remedy == remedy })
+		if c.want == "" && found != nil || c.want != "" && (len(found) != 1 || !strings.HasSuffix(found[0].Fact, c.want)) {
+			t.Errorf("%s: got %v, want %q", c.name, found, c.want)
+		}
+	}
+}
+
+func TestRaceNamesTheSweepOfAStoredTable(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "saved.csv")
+	swept := sweepWith("postures=unprotected,fencing trials=20")
+	swept.Save(path)
+	refuses(t, `study.Sweep("postures=unprotected,fencing", "trials=20")`,
+		func() { Read(path).Race("work_destroyed") },
+		func() { Read(path).Where("posture", "fencing").Lanes(1) },
+		func() { Concat("", swept, sweepWith("postures=check trials=20")).Race("work_destroyed") })
+	refuses(t, `study.Sweep("margin=0s", "postures=check", "pause=lognormal(20ms,1)", "sources=pauses", `+
+		`"sampling=rare", "trials=20480", "seed=1")`,
+		func() { Read(filepath.Join(releasedFolder, "0.9.0", "rare-part0.csv")).Race("work_destroyed") })
+}
