@@ -19,13 +19,14 @@ import (
 )
 
 // ownTimings are leases as users design them. The first three remember, and the last does not.
-var ownTimings = study.With(
-	study.Timing("aged", func(s study.Seen) time.Duration { return max(6*time.Second, s.Held/50) }),
-	study.Timing("capped", func(s study.Seen) time.Duration { return min(6*time.Second+s.Held/20, time.Minute) }),
-	study.Timing("gaps", func(s study.Seen) time.Duration {
+var ownTimings = map[string]func(study.Seen) time.Duration{
+	"aged":   func(s study.Seen) time.Duration { return max(6*time.Second, s.Held/50) },
+	"capped": func(s study.Seen) time.Duration { return min(6*time.Second+s.Held/20, time.Minute) },
+	"gaps": func(s study.Seen) time.Duration {
 		return min(slices.Max(append(s.Gaps(100), 6*time.Second))*3/2, time.Minute)
-	}),
-	study.Timing("beat", func(s study.Seen) time.Duration { return 20*time.Second - s.Now%(5*time.Second) }))
+	},
+	"beat": func(s study.Seen) time.Duration { return 20*time.Second - s.Now%(5*time.Second) },
+}
 
 // drawDesign returns a setting of locks, and whether it has an own timing, unequal clients, both or neither.
 func drawDesign(r *rand.Rand) (q question, kind string) {
@@ -64,7 +65,11 @@ type lengthVerdict struct {
 }
 
 func compareWithLongerRuns(q question) (v lengthVerdict) {
-	run := func(q question) frame.Frame { return ownTimings.SweepFamily(&locks.Family, q.words()...).Frame() }
+	var model study.Model
+	if timing := ownTimings[q["lease"]]; timing != nil {
+		model = study.With(study.Timing(q["lease"], timing))
+	}
+	run := func(q question) frame.Frame { return model.SweepFamily(&locks.Family, q.words()...).Frame() }
 	short, long := run(q), run(q.with("lead", "20h").with("runs", "30").with("seed", "100001"))
 	for _, name := range []string{"leaderless_pct", "takeover_s", "lost_per_hour", "overlap_s_per_hour",
 		"renewals_per_hour"} {
