@@ -62,9 +62,8 @@ func (k kernel) display(b bundle, id string) error {
 
 // mayBeTypeset reports whether MathJax may find a formula in a page. It skips frames and precomputed sliders.
 func mayBeTypeset(page string) bool {
-	return display.HasMathDelimiter(page) && !strings.HasPrefix(page, "<iframe") && !strings.HasPrefix(page,
-		liveStart) &&
-		!sliderhtml.IsWrapped([]byte(page))
+	return display.HasMathDelimiter(page) && !strings.HasPrefix(page, "<iframe") &&
+		!strings.HasPrefix(page, liveStart) && !sliderhtml.IsWrapped([]byte(page))
 }
 
 func (kernel) sync() { gonbui.Sync() }

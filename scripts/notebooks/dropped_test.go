@@ -57,6 +57,9 @@ func TestADroppedErrorGetsOneWarning(t *testing.T) {
 		[]string{"line 1: ", "number 2"}, []string{"cell [1], line 4: ", "number 1"}, []string{"line 4: ", "number 7"},
 		[]string{"line 6: ", "out.csv"})
 	s.wantWarnings("%%\nlater()\nfail(8)", []string{"cell [3], line 7: ", "Atoi"}, []string{"line 3: ", "number 8"})
+	s.wantWarnings("func typedNil() error { var e *os.PathError; return e }\ntypedNil()\n1", []string{"line 2: "})
+	s.wantWarnings("func handle(any) error { return nil }\n" +
+		"func safe() { defer func() { if handle(recover()); true {} }(); panic(1) }\nsafe()")
 }
 
 func TestTheLatestCommandSetsTheFolderAndTheEnvironment(t *testing.T) {

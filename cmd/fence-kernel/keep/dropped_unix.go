@@ -4,6 +4,7 @@ package keep
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -37,14 +38,19 @@ func warnOfDropped(callee string, err error) {
 	}
 	// The running cell is the file "cell", and an earlier one has a name such as "cell[3]".
 	place = strings.NewReplacer("cell:", "line ", "cell[", "cell [", "]:", "], line ").Replace(filepath.Base(place))
-	Warn(place + ": " + callee + " returned an error, which is ignored: " + err.Error())
+	// Unlike err.Error(), fmt survives a nil pointer in err, or a method that panics.
+	Warn(fmt.Sprintf("%s: %s returned an error, which is ignored: %v", place, callee, err))
 }
 
 // isExpected reports whether an error only says that the work of a call was done already.
 func isExpected(callee string, err error) bool {
-	if failed, ok := errors.AsType[*fs.PathError](err); ok && callee == "os.Mkdir" {
-		info, err := os.Stat(failed.Path)
-		return err == nil && info.IsDir()
+	if callee != "os.Mkdir" {
+		return callee == "os.Remove" && errors.Is(err, fs.ErrNotExist)
 	}
-	return callee == "os.Remove" && errors.Is(err, fs.ErrNotExist)
+	failed, ok := errors.AsType[*fs.PathError](err)
+	if !ok {
+		return false
+	}
+	info, err := os.Stat(failed.Path)
+	return err == nil && info.IsDir()
 }
