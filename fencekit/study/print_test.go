@@ -2,6 +2,9 @@ package study
 
 import (
 	"bytes"
+	"compress/gzip"
+	"encoding/base64"
+	"io"
 	"math"
 	"path/filepath"
 	"regexp"
@@ -135,5 +138,26 @@ func TestRacePrefersWritesThatAreApart(t *testing.T) {
 	}
 	if len(times) != 2 || times[1]-times[0] < (found.To-found.From)*3/100 {
 		t.Errorf("from %v to %v, writes arrive at %v", found.From, found.To, times)
+	}
+}
+
+func TestASliderNamesTheFlawOfALaterState(t *testing.T) {
+	const flaw = "lie on one another"
+	apart := systemsTable(8, func(s, x int) float64 { return float64(x + s) })
+	equal := systemsTable(8, func(_, x int) float64 { return float64(x) })
+	for later, want := range map[*Table]bool{&equal: true, &apart: false} {
+		f := Concat("state=a,b", apart, *later).Plot("x", "y").By("system").Points().Slider("state")
+		packed := regexp.MustCompile(`H4sI[\w+/=]+`).Find(nb.Must(f.Bytes("html"))) // gzip in base64
+		states := nb.Must(gzip.NewReader(base64.NewDecoder(base64.StdEncoding, bytes.NewReader(packed))))
+		if got := bytes.Contains(nb.Must(io.ReadAll(states)), []byte(flaw)); got != want {
+			t.Errorf("the fragment names the flaw: %v, want %v", got, want)
+		}
+	}
+}
+
+func TestANestedPanelKeepsItsHeight(t *testing.T) {
+	low := systemsTable(2, func(s, x int) float64 { return float64(x + s) }).Plot("x", "y").Size("", "0.3in")
+	if _, err := Row(Stack(low, low), Stack(low, low)).Bytes("svg"); err == nil {
+		t.Error("panels that are too low were drawn, so they have grown")
 	}
 }

@@ -101,8 +101,8 @@ func (pl *Plot) takeTurns(data draw.Canvas, group []*projected) bool {
 	return turn >= 2*p.Line
 }
 
-// buriedPoints returns the series of a few points, without a line, of which each is exactly under a later
-// marker, or partly under two filled ones.
+// buriedPoints returns the short series without a line whose points are all hidden. A point is hidden if it lies
+// exactly under a later marker, or partly under two filled ones.
 func buriedPoints(all []*projected, radius vg.Length) (buried []*projected) {
 	isFilled := func(c *projected) bool { return c.Style.Shape != canvas.Ring && c.Style.Shape != canvas.Box }
 	for i, c := range all {

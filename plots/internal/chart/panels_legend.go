@@ -10,8 +10,8 @@ import (
 	"fence/plots/internal/canvas"
 )
 
-// commonLegend returns one legend for some plots, or nil. Legends that differ are not merged if one is to be left out.
-// Only the last panels name their lines, so for that position all must have the same series.
+// commonLegend returns one legend for some plots, or nil. It does not merge different legends if a plot has NoLegend.
+// With OnLines, only the last panels show the names, so all plots must then have the same series.
 func (s *sheet) commonLegend(plots []*Plot) Legend {
 	common := plots[0].Legend
 	if !slices.ContainsFunc(plots, func(pl *Plot) bool { return !pl.Legend.equal(common) }) {
