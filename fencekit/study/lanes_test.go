@@ -114,7 +114,7 @@ func TestLanesNeedOneRowOfASweep(t *testing.T) {
 	for want, table := range map[string]Table{
 		"6 rows, but must have one; choose one lease and margin": small().Where("posture", "check"),
 		"must have one; choose one algorithm":                    SweepFamily(&election.Family, "runs=1"),
-		"rows must come from a sweep":                            checked.GroupBy("lease").Mean("sent"),
+		"cannot repeat its trials":                               checked.GroupBy("lease").Mean("sent"),
 		"the row has no margin of the sweep":                     checked.Least("margin", "abort_pct>99"),
 		"stored without your functions":                          decoded,
 	} {

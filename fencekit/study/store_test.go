@@ -112,7 +112,8 @@ func TestAGraceLeadsFromValidatedToFencing(t *testing.T) {
 
 func TestLanesFollowAStore(t *testing.T) {
 	m := With(timelyRule, wary, Param("grace", "500ms"))
-	title, caption, _ := m.Sweep("postures=timely,wary", "trials=1").Where("posture", "timely").Lanes(707).Words()
+	title, caption, _ := m.Sweep("postures=timely,wary", "trials=1", "warm-up=0s").Where("posture", "timely").
+		Lanes(707).Words()
 	if !strings.HasPrefix(title, "Seven unlocked writes are refused.") ||
 		!strings.Contains(caption, "own store timely") {
 		t.Errorf("got %q and %q", title, caption)
