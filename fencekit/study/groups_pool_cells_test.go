@@ -88,11 +88,33 @@ func TestPooledRareTrialsLowerTheLimitOfAnUnseenEvent(t *testing.T) {
 	}
 }
 
-func TestReleasedPartsStillPool(t *testing.T) {
-	read := func(name string) Table {
-		return Concat("", Read(filepath.Join(releasedFolder, "0.9.0", name+"-part0.csv")),
-			Read(filepath.Join(releasedFolder, "0.9.0", name+"-part1.csv")))
+// releasedParts returns the two parts of a cluster run that a release saved.
+func releasedParts(release, name string) Table {
+	path := filepath.Join(releasedFolder, release, "parts", name)
+	return Concat("", Read(path+"-part0.csv"), Read(path+"-part1.csv"))
+}
+
+// The notes hold bare numbers, so a change of their order would go unnoticed without these files.
+func TestReleasedSumsKeepTheirMeaning(t *testing.T) {
+	for _, c := range []struct {
+		name, by, column string
+		whole            Table
+	}{
+		{"rare", "posture", "work_destroyed_per_write",
+			sweepWith("postures=check pause=lognormal(20ms,1) sources=pauses sampling=rare trials=40960")},
+		{"mutex", "algorithm", "entry_delay",
+			inParts(&mutex.Family, 1, 100, "algorithm=coordinator n=4 loss=0.01 load=0.5")},
+	} {
+		got := rareresult.LimitsOf(releasedParts("0.10.0", c.name).GroupBy(c.by).Mean(c.column).f, c.column, 0)
+		want := rareresult.LimitsOf(c.whole.f, c.column, 0)
+		if !(math.Abs(got.Low-want.Low)+math.Abs(got.High-want.High) < (want.High-want.Low)/100) {
+			t.Errorf("%s: the parts give %v, and one sweep %v", c.name, got, want)
+		}
 	}
+}
+
+func TestReleasedPartsStillPool(t *testing.T) {
+	read := func(name string) Table { return releasedParts("0.9.0", name) }
 	const column = "work_destroyed_per_write"
 	pooled := read("rare").GroupBy("posture").Mean(column, "trials")
 	got := rareresult.LimitsOf(pooled.f, column, 0)
@@ -113,7 +135,7 @@ func TestAStrayPartIsNamed(t *testing.T) {
 		return sweepWith(fmt.Sprintf("margin=0s,1s postures=check trials=50 seed=%d %s", seed, words))
 	}
 	const stray = "pause=exp(2s)"
-	saved := Read(filepath.Join(releasedFolder, "0.9.0", "rare-part1.csv"))
+	saved := Read(filepath.Join(releasedFolder, "0.9.0", "parts", "rare-part1.csv"))
 	for _, c := range []struct {
 		name  string
 		parts []Table
@@ -146,5 +168,5 @@ func TestRaceNamesTheSweepOfAStoredTable(t *testing.T) {
 		func() { Concat("", swept, sweepWith("postures=check trials=20")).Race("work_destroyed") })
 	refuses(t, `study.Sweep("margin=0s", "postures=check", "pause=lognormal(20ms,1)", "sources=pauses", `+
 		`"sampling=rare", "trials=20480", "seed=1")`,
-		func() { Read(filepath.Join(releasedFolder, "0.9.0", "rare-part0.csv")).Race("work_destroyed") })
+		func() { Read(filepath.Join(releasedFolder, "0.9.0", "parts", "rare-part0.csv")).Race("work_destroyed") })
 }
