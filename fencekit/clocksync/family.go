@@ -8,7 +8,6 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
-	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
 	"fence/internal/unmodified"
 )
@@ -59,9 +58,7 @@ var Family = protocol.Family{
 	},
 	Rules: []protocol.Rule{
 		{Name: WithinBound, Judge: withinBound}, {Name: Forward, Judge: forward},
-		{Name: Corrected, Waiting: true, Final: true, Judge: protocol.Answered(becomes(unsynchronised), func(e, start trace.Event) bool {
-			return e.Actor == start.Actor && becomes(synchronised)(e)
-		})},
+		{Name: Corrected, Waiting: true, Final: true, Judge: corrected},
 	},
 	Measures: measures, Knobs: knobs, Network: network, Clocks: clocks, Reject: reject, Sketch: sketch,
 	Question: costQuestion, Teaching: teaching,

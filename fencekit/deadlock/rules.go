@@ -25,8 +25,8 @@ var decisive = []trace.Kind{trace.KindWait, trace.KindAbort, trace.KindDeclareDe
 
 var rules = []protocol.Rule{
 	{Name: NoPhantom, Judge: about(trace.KindDeclareDeadlock, "no deadlock is declared", noPhantom), Compares: decisive},
-	{Name: Resolved, Waiting: true, Judge: about(trace.KindWait, "nobody waits", resolved), Compares: decisive, Final: true,
-		Lasting: true},
+	{Name: Resolved, Waiting: true, Judge: about(trace.KindWait, "no request is queued for a lock", resolved),
+		Compares: decisive, Final: true, Lasting: true},
 	{Name: RightVictim, Judge: about(trace.KindAbort, "nobody is aborted", rightVictim), Compares: decisive},
 	{Name: LocksKept, Judge: about(kindCommit, "nobody commits", locksKept), Compares: []trace.Kind{trace.KindGot, kindCommit}},
 	{Name: NoOrphan, Judge: about(trace.KindGiveUp, "nobody gives up", noOrphan), Compares: decisive},
@@ -133,7 +133,7 @@ func resolved(o *oracle) audit.Verdict {
 		return protocol.Unknown("nobody waits now, but some still hold locks and may wait later")
 	}
 	if len(open) == 0 {
-		return protocol.Held("every wait has ended")
+		return protocol.Held("no request is left in the queue of a lock")
 	}
 	witness, waiters := sliceutil.Map(open, func(c *claim) int { return c.from }), sliceutil.Map(open, func(c *claim) *branch { return c.by })
 	if cycle := o.cycleAhead(waiters); cycle != nil {

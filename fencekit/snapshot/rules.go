@@ -73,8 +73,11 @@ func completes(l *trace.Log) audit.Verdict {
 	}
 	for _, s := range all {
 		if !s.complete(branches) {
-			return protocol.Broken(s.Saves, "snapshot %s waits forever for a marker; %d of %d branches have saved",
-				s.Name, len(s.save), branches)
+			lack := "all branches have saved, but not all have finished recording their channels"
+			if len(s.save) < branches {
+				lack = fmt.Sprintf("%d of %d branches have saved", len(s.save), branches)
+			}
+			return protocol.Broken(s.Saves, "snapshot %s is never complete: %s", s.Name, lack)
 		}
 	}
 	return protocol.Held("all %d branches saved their state and finished recording their channels", branches)

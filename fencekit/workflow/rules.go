@@ -62,7 +62,7 @@ func accounted(l *trace.Log) audit.Verdict {
 	case last.First("to") == string(Unresolved):
 		return protocol.Held("the trip is unresolved until a person reconciles it")
 	case last.First("to") == string(Requested) && len(all) == 1:
-		return protocol.Unknown("the store has recorded the request, but no agent is left to look up its outcome")
+		return protocol.Unknown("the store has recorded the request, but not its outcome")
 	case lost >= 0:
 		return protocol.Broken([]int{all[lost].Seq}, "the provider has made %s, but the store has no record of it",
 			all[lost].First("id"))
