@@ -52,7 +52,7 @@ func (c *causal) Receive(env *sim.Env, m *Member, _ sim.NodeID, x sim.Message) {
 		if next.Nth != c.delivered[next.By]+1 {
 			env.Say("%v after %v, no check for a gap", next.Vector, c.delivered)
 		} else if next.By != env.Self() {
-			env.Say("%v is next after %v", next.Vector, c.delivered)
+			env.Say("next from %v, no other missing", next.By)
 		}
 		c.delivered[next.By] = max(c.delivered[next.By], next.Nth)
 		m.Deliver(env, next.Post)

@@ -49,7 +49,11 @@ func (p *permission) Receive(env *sim.Env, c *Client, from sim.NodeID, m sim.Mes
 		case !p.wants:
 			env.Say("not asking: replies")
 		case p.isBefore(other):
-			p.own.compare(env, other, "defers", from)
+			if p.missing > 0 {
+				p.own.compare(env, other, "defers", from)
+			} else {
+				env.Say("is inside: defers %v", from)
+			}
 			env.Say("", action.Defer, from)
 			p.deferred = append(p.deferred, from)
 			return
