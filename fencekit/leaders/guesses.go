@@ -62,8 +62,11 @@ var reasonClause = sync.OnceValue(func() *regexp.Regexp {
 // noReason matches an empty error, and Go's timeout messages, which appear whatever the cause.
 var noReason = sync.OnceValue(func() *regexp.Regexp {
 	const empty = `^\w+(= |[=:] ?(<nil>|(nil|null|None|false)\b))`
-	return regexp.MustCompile(empty + `|context deadline exceeded|timed out waiting for the condition`)
+	return regexp.MustCompile(empty + "|" + strings.Join(goTimeouts, "|"))
 })
+
+// goTimeouts are the errors with which Go programs report that a deadline has passed.
+var goTimeouts = []string{"context deadline exceeded", "timed out waiting for the condition"}
 
 // givesReason reports whether a program's message seems to say why something happened.
 func givesReason(message string) bool {
