@@ -236,6 +236,8 @@ func TestWordsCountOnlyAsWholeValues(t *testing.T) {
 		`{"level":"error"}`: true, `{\"level\":\"error\"}`: true, "[ERROR] x": true, "level=error": true,
 		"TypeError: x": true, `"error": "x"`: true,
 		`{"errors":0}`: false, `{"error":null}`: false, `{\"error\":null}`: false, "error=nil": false,
+		`{"error": null}`: false, `{"error": "", "v": 0}`: false, `{\"error\": \"\"}`: false,
+		`{"error": null, "level": "error"}`: true, `{"error": "\"x\" failed"}`: true,
 	} {
 		if got := f.mayMatch([]byte(line)); got != want {
 			t.Errorf("%s: got %v, want %v", line, got, want)

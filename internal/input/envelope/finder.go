@@ -140,8 +140,16 @@ func endsWord(rest []byte) bool {
 		return false
 	}
 	unquoted := bytes.TrimLeft(rest, `\"`)
-	isKey := len(unquoted) < len(rest) && len(unquoted) > 1 && unquoted[0] == ':' && unquoted[1] > ' '
-	return !isKey
+	if len(unquoted) == len(rest) || len(unquoted) < 2 || unquoted[0] != ':' {
+		return true
+	}
+	// With a blank after the colon, the quoted word may begin a message. It is a key if an empty value follows.
+	for _, empty := range [...]string{`: null`, `: ""`, `: \"\"`} {
+		if bytes.HasPrefix(unquoted, []byte(empty)) {
+			return false
+		}
+	}
+	return unquoted[1] <= ' '
 }
 
 // isWhole reports whether what was found is Docker's mark, but not behind a piece.
