@@ -94,6 +94,9 @@ func members(by func(i, n int) Algorithm) func(protocol.Setting) ([]sim.Node, er
 			m := &Member{by: by(i, s.N), size: s.N, every: every, apart: s.Duration("apart"), cents: 1000_00}
 			if s.Lesson != nil {
 				m.lesson, _ = planOf(s.Lesson) // stage has checked it
+				if a, hasClock := m.by.(*acknowledged); hasClock {
+					a.clock = uint64(s.Lesson.IntOf(i, "clock"))
+				}
 				return lessonProcess{m}
 			}
 			if i < s.Int("senders") {

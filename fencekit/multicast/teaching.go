@@ -13,7 +13,9 @@ import (
 var teaching = &protocol.Teaching{
 	Question: "Which messages are held back, and in which order does each process deliver?",
 	Given: []protocol.Knob{{Name: "account", Default: "$1000",
-		Meaning: "the initial balance of each replica of an account; a message may change it by +100, -20 or +1%"}},
+		Meaning: "the initial balance of each replica of an account; a message may change it by +100, -20 or +1%"},
+		{Name: "clock", Default: "7", Each: true,
+			Meaning: "the process's Lamport clock before its first multicast, in the acknowledged algorithms"}},
 	Acts:       []string{"multicasts NAME", "multicasts NAME CHANGE"},
 	Cast:       protocol.ByID,
 	Stage:      stage,
@@ -26,6 +28,11 @@ func stage(in *protocol.Instance) error {
 	if err := in.Unused(`write a step for each message, such as "P1 multicasts a"`,
 		"senders", "posts", "answers", "every"); err != nil {
 		return err
+	}
+	for i := range in.Names {
+		if in.Of(i, "clock") != "" && !strings.HasPrefix(in.Algorithm, "acknowledged") {
+			return in.Errorf(protocol.Name(i)+".clock", "%s has no Lamport clocks; remove it", in.Algorithm)
+		}
 	}
 	_, err := planOf(in)
 	return err
