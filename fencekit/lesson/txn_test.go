@@ -52,7 +52,7 @@ func TestTxnLessonsRefuse(t *testing.T) {
 		{"txn/2pl", "r1(x)", "steps: [T1 receives ok again]", "no message arrives twice"},
 		{"txn/timestamp", "r1(x) r2(x)", "processes: {T1: {ts: 5}}", "T2 has no timestamp"},
 		{"txn/timestamp", "r1(x) r2(x)", "processes: {T1: {ts: 5}, T2: {ts: 5}}", "T1 also has timestamp 5"},
-		{"txn/timestamp", "r1(x)", "processes: {T1: {ts: 0}}", "must be 1 or more"},
+		{"txn/timestamp", "r1(x)", "processes: {T1: {ts: 0}}", "must be above 0"},
 		{"txn/replicated-timestamp", "r1(x)", "servers: {A: {}, B: {ts: 5}}", "only a transaction"},
 		{"deadlock/wait-die", "r1(x)", "set: {victim: lowest}", "has no effect"},
 		{"deadlock/ignore", "r1(x) c1", "steps: [T1 aborts at 3s]", "has already ended"},

@@ -54,11 +54,11 @@ func (o *basicTimestamps) serve(s turn, t *session) {
 func (o *basicTimestamps) read(s turn, t *session) {
 	x := &o.items[t.op().Item]
 	if t.stamp < x.writeStamp {
-		s.say(t, "ts %d < write ts %d: aborts", t.stamp, x.writeStamp, action.Abort)
+		s.say(t, "ts %s < write ts %s: aborts", s.ts(t, t.stamp), s.ts(t, x.writeStamp), action.Abort)
 		o.abort(s, t, lateRead)
 		return
 	}
-	s.say(t, "ts %d %s write ts %d", t.stamp, sign(t.stamp, x.writeStamp), x.writeStamp)
+	s.say(t, "ts %s %s write ts %s", s.ts(t, t.stamp), sign(t.stamp, x.writeStamp), s.ts(t, x.writeStamp))
 	newest := uncommittedVersion{x.committed, t.client}
 	for _, v := range x.uncommitted {
 		if v.stamp > newest.stamp {
@@ -80,16 +80,16 @@ func (o *basicTimestamps) write(s turn, t *session) {
 	x := &o.items[t.op().Item]
 	switch {
 	case t.stamp < x.readStamp:
-		s.say(t, "ts %d < read ts %d: aborts", t.stamp, x.readStamp, action.Abort)
+		s.say(t, "ts %s < read ts %s: aborts", s.ts(t, t.stamp), s.ts(t, x.readStamp), action.Abort)
 		o.abort(s, t, lateWrite)
 		return
 	case t.stamp < x.writeStamp && !o.thomas:
-		s.say(t, "ts %d < write ts %d: aborts", t.stamp, x.writeStamp, action.Abort)
+		s.say(t, "ts %s < write ts %s: aborts", s.ts(t, t.stamp), s.ts(t, x.writeStamp), action.Abort)
 		o.abort(s, t, lateWrite)
 		return
 	case t.stamp < x.writeStamp:
-		s.say(t, "ts %d %s read ts %d", t.stamp, sign(t.stamp, x.readStamp), x.readStamp)
-		s.say(t, "ts %d < write ts %d: ignored", t.stamp, x.writeStamp)
+		s.say(t, "ts %s %s read ts %s", s.ts(t, t.stamp), sign(t.stamp, x.readStamp), s.ts(t, x.readStamp))
+		s.say(t, "ts %s < write ts %s: ignored", s.ts(t, t.stamp), s.ts(t, x.writeStamp))
 		if s.env.Explains() {
 			x.ignored = append(x.ignored, t.Txn)
 			s.env.Record(trace.KindSay, trace.S(ignoredField, t.notation(s.items)))
@@ -138,8 +138,8 @@ func (o *basicTimestamps) sayRevived(s turn, t *session) {
 			}
 		}
 		if newest != remaining && slices.Contains(x.ignored, remaining.writer) {
-			s.env.SayOf(t.client, "its write of %s is undone: %s has %s's value, and write ts stays %d",
-				s.items[item], s.items[item], s.who(remaining.writer), x.writeStamp)
+			s.env.SayOf(t.client, "its write of %s is undone: %s has %s's value, and write ts stays %s",
+				s.items[item], s.items[item], s.who(remaining.writer), s.ts(t, x.writeStamp))
 		}
 	}
 }

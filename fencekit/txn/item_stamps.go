@@ -3,13 +3,13 @@ package txn
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
 	"fence/internal/action"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // Fields of the events by which an explained run reports what a lesson's outcome needs.
@@ -19,11 +19,20 @@ const (
 	ignoredField = "ignored" // a write that Thomas's rule ignores
 )
 
+// ts formats a timestamp as the lesson of a session writes it. It costs nothing unless the run is explained.
+func (s turn) ts(t *session, stamp int) string {
+	if !s.env.Explains() {
+		return ""
+	}
+	return textutil.Decimal(stamp, t.decimals)
+}
+
 // sayStamp says the new read or write timestamp of an item.
 func (s turn) sayStamp(t *session, item int, which verb, stamp int) {
 	if s.env.Explains() {
-		s.say(t, "%s ts(%s) = %d", which, s.items[item], stamp, action.Stamp, which, s.items[item], stamp)
-		s.env.Record(trace.KindSay, trace.S(itemField, s.items[item]), trace.S(string(which), strconv.Itoa(stamp)))
+		s.say(t, "%s ts(%s) = %s",
+			which, s.items[item], s.ts(t, stamp), action.Stamp, which, s.items[item], s.ts(t, stamp))
+		s.env.Record(trace.KindSay, trace.S(itemField, s.items[item]), trace.S(string(which), s.ts(t, stamp)))
 	}
 }
 
@@ -33,7 +42,7 @@ func (s turn) sayInTime(t *session, readStamp, writeStamp int) {
 	if writeStamp > readStamp {
 		which, other = write, writeStamp
 	}
-	s.say(t, "ts %d %s %s ts %d: accepted", t.stamp, sign(t.stamp, other), which, other)
+	s.say(t, "ts %s %s %s ts %s: accepted", s.ts(t, t.stamp), sign(t.stamp, other), which, s.ts(t, other))
 }
 
 // hasItemStamps reports whether a lesson's algorithm keeps one pair of timestamps for each item.

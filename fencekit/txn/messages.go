@@ -63,6 +63,7 @@ type request struct {
 	Done int           // how many of them are done
 
 	Stamp, Clock int // the attempt's timestamp and the client's Lamport clock, where clients have them
+	decimals     int // of Stamp; see workload.Schedule.Decimals
 
 	item   string // the name of the operation's item, in a lesson
 	direct bool   // it goes to the only site, and a lesson does not draw it

@@ -95,17 +95,18 @@ func anomalyOf(c *history.Conflicts) string {
 // lessonProcess is a client that submits each request when the schedule of a lesson says so.
 type lessonProcess struct {
 	sim.Process
-	next  route
-	turns *workload.Turns
-	items []string
-	stamp int // 0 where the scheme has none
-	held  request
+	next     route
+	turns    *workload.Turns
+	items    []string
+	stamp    int // 0 where the scheme has none
+	decimals int
+	held     request
 }
 
 func newPupil(c routed, w *workload.Workload, client int, stamped bool) *lessonProcess {
 	p := &lessonProcess{Process: c, turns: w.Schedule.Turns(client), items: w.Items}
 	if p.next = c.reroute(p); stamped {
-		p.stamp = w.Schedule.Stamps[client]
+		p.stamp, p.decimals = w.Schedule.Stamps[client], w.Schedule.Decimals
 	}
 	return p
 }
@@ -116,7 +117,8 @@ func (p *lessonProcess) Start(env *sim.Env) {
 }
 
 func (p *lessonProcess) send(env *sim.Env, r request) {
-	if r.Stamp = p.stamp; r.Done < len(r.Ops) {
+	r.Stamp, r.decimals = p.stamp, p.decimals
+	if r.Done < len(r.Ops) {
 		r.item = p.items[r.op().Item]
 	}
 	p.held = r

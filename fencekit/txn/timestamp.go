@@ -96,10 +96,10 @@ func (o *timestamps) admits(s turn, t *session, x *stamped) bool {
 		return true
 	}
 	if o.flaw == uncheckedWrite {
-		s.say(t, "ts %d %s %s ts %d: accepted unchecked", t.stamp, sign(t.stamp, other), which, other)
+		s.say(t, "ts %s %s %s ts %s: accepted unchecked", s.ts(t, t.stamp), sign(t.stamp, other), which, s.ts(t, other))
 		return true
 	}
-	s.say(t, "ts %d %s %s ts %d: aborts", t.stamp, sign(t.stamp, other), which, other, action.Abort)
+	s.say(t, "ts %s %s %s ts %s: aborts", s.ts(t, t.stamp), sign(t.stamp, other), which, s.ts(t, other), action.Abort)
 	return false
 }
 
@@ -121,7 +121,7 @@ func (o *timestamps) read(s turn, t *session) (chosen version, waits bool) {
 	}
 	switch {
 	case chosen.stamp > t.stamp:
-		s.say(t, "ts %d < write ts %d: aborts", t.stamp, chosen.stamp, action.Abort)
+		s.say(t, "ts %s < write ts %s: aborts", s.ts(t, t.stamp), s.ts(t, chosen.stamp), action.Abort)
 		o.abort(s, t, lateRead)
 	case chosen == x.committed:
 		o.deliver(s, t, chosen)
@@ -152,11 +152,12 @@ func (o *timestamps) commit(s turn, t *session) {
 			s.sayStamp(t, op.Item, write, t.stamp)
 			x.committed = version{t.Txn, t.stamp}
 		case o.flaw == lastCommitWins:
-			s.say(t, "ts %d < write ts %d, yet replaces %s", t.stamp, x.committed.stamp, name)
+			s.say(t, "ts %s < write ts %s, yet replaces %s", s.ts(t, t.stamp), s.ts(t, x.committed.stamp), name)
 			s.sayStamp(t, op.Item, write, t.stamp)
 			x.committed = version{t.Txn, t.stamp}
 		default:
-			s.say(t, "ts %d < write ts %d: drops its %s", t.stamp, x.committed.stamp, name, action.Drop)
+			s.say(t, "ts %s < write ts %s: drops its %s",
+				s.ts(t, t.stamp), s.ts(t, x.committed.stamp), name, action.Drop)
 		}
 	}
 	s.committed(t, versionField(t.stamp))

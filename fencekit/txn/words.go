@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/txn/locktable"
 	"fence/internal/action"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 func (r request) Words() string {
@@ -21,7 +22,7 @@ func (r request) Words() string {
 		return words
 	}
 	if words = strings.TrimSpace(words + " " + r.item); r.Stamp != 0 {
-		words += fmt.Sprintf(", ts %d", r.Stamp)
+		words += ", ts " + textutil.Decimal(r.Stamp, r.decimals)
 	}
 	return words
 }

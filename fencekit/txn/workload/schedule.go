@@ -20,6 +20,9 @@ import (
 // own last ones.
 type Schedule struct {
 	Stamps []int // by client: as given, or else by the order of begin operations, or else its transaction's number
+	// Decimals is the number of decimal places in Stamps. If a lesson gives the timestamps 1.2 and 3, it is 1, and
+	// Stamps has 12 and 30.
+	Decimals int
 
 	numbers []int // by client, that of its transaction
 	entries []entry

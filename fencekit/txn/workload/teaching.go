@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"fence/fencekit/protocol"
@@ -13,6 +14,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/input/notation"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // asWritten is the key under which Cast keeps the schedule. In that of the file, T1:R(x) gets the family's name for T1.
@@ -26,8 +28,8 @@ func Teaching(ignored func(*protocol.Instance) []string,
 		Question: "Which operations wait, and which transactions commit or abort?",
 		Given: []protocol.Knob{
 			{Name: "schedule", Default: "r1(x) w2(x) c1 a2", Meaning: "the operations, in the order of submission"},
-			{Name: "ts", Default: "200", Each: true,
-				Meaning: "the transaction's timestamp; smaller is older (default: its number)"},
+			{Name: "ts", Default: "200", Each: true, Free: true,
+				Meaning: "the transaction's timestamp, such as 200 or 1.2; smaller is older (default: its number)"},
 		},
 		Cast: cast,
 		Stage: func(in *protocol.Instance) error {
@@ -111,18 +113,28 @@ func scheduleOf(in *protocol.Instance) (*Schedule, error) {
 			return nil, in.Errorf(key, "only a transaction has a timestamp")
 		}
 	}
+	for i := range s.Stamps {
+		_, fraction, _ := strings.Cut(in.Of(i, "ts"), ".")
+		s.Decimals = max(s.Decimals, len(fraction))
+	}
 	first := stamped(in)
 	for i := 0; first >= 0 && i < len(s.Stamps); i++ {
-		key, ts := protocol.Name(i)+".ts", in.IntOf(i, "ts")
+		key := protocol.Name(i) + ".ts"
+		whole, fraction, _ := strings.Cut(in.Text(key), ".")
+		ts, err := strconv.Atoi(whole + fraction + strings.Repeat("0", s.Decimals-len(fraction)))
 		switch same := slices.Index(s.Stamps[:i], ts); {
 		case in.Text(key) == "":
 			return nil, in.Errorf(protocol.Name(first)+".ts",
 				"%s has no timestamp; give one to every transaction, or to none",
 				protocol.Name(i))
+		case err != nil || ts < 0 || whole == "":
+			return nil, in.Errorf(key, "%.30q must be a positive number such as 200 or 1.2, with at most 18 digits",
+				in.Text(key))
 		case ts == 0:
-			return nil, in.Errorf(key, "must be 1 or more, since the initial values have timestamp 0")
+			return nil, in.Errorf(key, "must be above 0, since the initial values have timestamp 0")
 		case same >= 0:
-			return nil, in.Errorf(key, "%s also has timestamp %d; timestamps must be unique", protocol.Name(same), ts)
+			return nil, in.Errorf(key, "%s also has timestamp %s; timestamps must be unique", protocol.Name(same),
+				textutil.Decimal(ts, s.Decimals))
 		}
 		s.Stamps[i] = ts
 	}
