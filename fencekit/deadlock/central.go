@@ -15,7 +15,7 @@ func (alarm) Type() string { return "alarm" }
 type alarming struct{ watching }
 
 func (alarming) overdue(env *sim.Env, p *process, r request) {
-	p.sayOverdue(env, r)
+	p.sayOverdue(env, env.Self(), r)
 	env.Send(p.config().coordinator(), alarm{})
 }
 
@@ -77,7 +77,7 @@ func (c *central) resolve(env *sim.Env, edges []waiting) {
 func (c *central) choose(env *sim.Env, cycle, edges []waiting) (victim waiting, reason string) {
 	for _, w := range edges {
 		if c.bystanders && !slices.Contains(cycle, w) && slices.ContainsFunc(cycle, func(on waiting) bool { return on.Txn == w.Holder }) {
-			sayOf(env, "%s only waits for the cycle", w.Txn)
+			sayOf(env, env.Self(), "%s only waits for the cycle", w.Txn)
 			return w, "a bystander"
 		}
 	}

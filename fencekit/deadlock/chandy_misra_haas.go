@@ -15,6 +15,7 @@ type probe struct {
 	Found  []waiting // on the second lap, the path of the first
 	Beside []attempt // those to whom the path's members have sent probes of their own
 	ToSite bool
+	detour bool // onward would skip it; a lesson sends it, as books do, but its receiver does not pass it on
 }
 
 func (probe) Type() string { return "probe" }
@@ -31,10 +32,34 @@ func (m probe) triple(format string, name func(attempt) string) string {
 
 func (m probe) Words() string {
 	words := m.triple("%s (%s, %s, %s)", attempt.name)
-	if m.ToSite {
-		return words + " to the lock"
+	switch {
+	case !m.ToSite:
+		return words
+	case m.Path[0].Txn.scheduled: // the first half of a round trip; see relay
+		return ""
 	}
-	return words
+	return words + " to the lock"
+}
+
+// relay hands probes from the site of a lock to the transaction that waits there. Only lessons use it, because in books
+// the waiter sends the probes. Like the round trip for a lock, it is not drawn.
+type relay struct{ Probes []probe }
+
+func (relay) Type() string  { return "relay" }
+func (relay) Words() string { return "" }
+
+func (m relay) forward(env *sim.Env, p *process) {
+	for _, next := range m.Probes {
+		p.send(env, next.Path[len(next.Path)-1].Holder.Client, next)
+	}
+}
+
+// prober returns the process that sends the probes for a request.
+func prober(env *sim.Env, r request) sim.NodeID {
+	if r.Txn.scheduled {
+		return r.Txn.Client
+	}
+	return env.Self()
 }
 
 // chandyMisraHaas sends a probe for each wait that lasts. Nothing is missed: a cycle is closed by a new wait, whose probe finds all other
@@ -48,11 +73,15 @@ type chandyMisraHaas struct {
 }
 
 func (c chandyMisraHaas) overdue(env *sim.Env, p *process, r request) {
-	p.sayOverdue(env, r)
+	p.sayOverdue(env, prober(env, r), r)
 	c.follow(env, p, probe{}, r)
 }
 
 func (c chandyMisraHaas) receive(env *sim.Env, p *process, message sim.Message) {
+	if m, ok := message.(relay); ok {
+		m.forward(env, p)
+		return
+	}
 	m, ok := message.(probe)
 	if !ok {
 		return
@@ -70,6 +99,8 @@ func (c chandyMisraHaas) receive(env *sim.Env, p *process, message sim.Message) 
 	switch isBack := receiver == m.Path[0].Txn; {
 	case !blocked:
 		env.Say("does not wait: drops the probe")
+	case m.detour:
+		env.Say("the probe also has a shorter path: drops this copy")
 	case isBack && p.done != m.Path[0].Done:
 		env.Say("that wait is over: drops the probe")
 	case isBack && (c.oneLap || m.Found != nil):
@@ -96,17 +127,35 @@ func (c chandyMisraHaas) receive(env *sim.Env, p *process, message sim.Message) 
 
 // follow sends a probe along the edges of a request.
 func (chandyMisraHaas) follow(env *sim.Env, p *process, m probe, r request) {
+	sender := prober(env, r)
 	switch passed := slices.IndexFunc(m.Path, func(x waiting) bool { return x.Txn == r.Txn }); {
 	case passed > 0:
-		sayOf(env, "it has passed %s before: drops it", r.Txn)
+		sayOf(env, sender, "it has passed %s before: drops it", r.Txn)
 		return // a cycle without the initiator, which its own members find
 	case passed == 0:
 		m = probe{Found: m.Path}
 	}
-	next := m.onward(p.edges(r))
-	for i, w := range next {
-		beside := slices.Delete(sliceutil.Map(next, func(x waiting) attempt { return x.Holder }), i, i+1)
-		p.send(env, w.Holder.Client, probe{Path: append(slices.Clip(m.Path), w), Found: m.Found, Beside: slices.Concat(m.Beside, beside)})
+	edges := p.edges(r)
+	next := m.onward(edges)
+	var out relay
+	for _, w := range edges {
+		detour := !slices.Contains(next, w)
+		if detour && (!r.Txn.scheduled || m.Found != nil) {
+			continue
+		}
+		beside := slices.Clone(m.Beside)
+		for _, other := range next {
+			if other != w {
+				beside = append(beside, other.Holder)
+			}
+		}
+		out.Probes = append(out.Probes,
+			probe{Path: append(slices.Clip(m.Path), w), Found: m.Found, Beside: beside, detour: detour})
+	}
+	if sender == env.Self() {
+		out.forward(env, p)
+	} else {
+		env.Send(sender, out)
 	}
 }
 

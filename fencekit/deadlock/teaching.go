@@ -41,8 +41,8 @@ func ignored(in *protocol.Instance) []string {
 	return append(names, "ts", "patience", "victim")
 }
 
-// keepers puts the lock of each item at the first transaction that can come to wait for it. So a transaction knows for
-// whom it waits, and messages go from waiter to holder, as books draw them.
+// keepers puts the lock of each item at the first transaction that can come to wait for it. So most messages go
+// from waiter to holder, as books draw them. For the probes of later waiters, see [relay].
 func keepers(w *workload.Workload) []sim.NodeID {
 	return sliceutil.Map(w.Items, func(item string) sim.NodeID {
 		users := w.Schedule.Users(item)

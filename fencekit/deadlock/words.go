@@ -3,6 +3,7 @@ package deadlock
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"fence/fencekit/protocol"
@@ -10,6 +11,7 @@ import (
 	"fence/fencekit/txn/workload"
 	"fence/internal/action"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
 // The round trip for a lock is not drawn: what its site decides stands on the lane of the transaction.
@@ -83,23 +85,23 @@ func (p *process) sayKeeper(env *sim.Env, r request, to attempt) {
 	}
 }
 
-// sayOf says something that names an attempt.
-func sayOf(env *sim.Env, format string, a attempt) {
+// sayOf says something that names an attempt, on the lane of a process.
+func sayOf(env *sim.Env, lane sim.NodeID, format string, a attempt) {
 	if env.Explains() {
-		env.Say(format, a.name())
+		env.SayOf(lane, format, a.name())
 	}
 }
 
-// sayOverdue says why a site begins to look for a deadlock.
-func (p *process) sayOverdue(env *sim.Env, r request) {
+// sayOverdue says why a process begins to look for a deadlock.
+func (p *process) sayOverdue(env *sim.Env, lane sim.NodeID, r request) {
 	if !env.Explains() {
 		return
 	}
 	switch item, patience := p.config().Items[r.Item], p.config().patience; {
-	case env.Self() == r.Txn.Client && patience == 0:
-		env.Say("checks at once")
-	case env.Self() == r.Txn.Client:
-		env.Say("has waited %v", patience)
+	case lane == r.Txn.Client && patience == 0:
+		env.SayOf(lane, "checks at once")
+	case lane == r.Txn.Client:
+		env.SayOf(lane, "has waited %v", patience)
 	case patience == 0:
 		env.Say("manages %s, for which %s waits", item, r.Txn.name())
 	default:
@@ -178,8 +180,16 @@ func (p *process) sayAges(env *sim.Env, r request, others []attempt) {
 		if r.Txn.Stamp == other.Stamp {
 			sign = "="
 		}
-		p.say(env, r, "ts %d %s %d: %s than %s", r.Txn.Stamp, sign, other.Stamp, than, other.name())
+		p.say(env, r, "ts %s %s %s: %s than %s", p.ts(r.Txn), sign, p.ts(other), than, other.name())
 	}
+}
+
+// ts formats the timestamp of an attempt, in a lesson with the decimals that it gives.
+func (p *process) ts(a attempt) string {
+	if s := p.config().Schedule; s != nil {
+		return textutil.Decimal(int(a.Stamp), s.Decimals)
+	}
+	return strconv.FormatInt(int64(a.Stamp), 10)
 }
 
 // around writes a cycle: T1 → T2 → T1.
