@@ -17,6 +17,7 @@ type dial struct {
 	epoch   time.Duration // the reading of a right clock at the start
 	unit    time.Duration // the last place of a time of day; 0 is that readings are durations
 	offsets bool          // readings are written as offsets, with a sign
+	suffix  string        // the unit in which a lesson gives all its durations, or ""
 }
 
 // clockReading matches hours, minutes, seconds, their fraction, and am or pm. Some courses write 10:54:23:674.
@@ -92,7 +93,7 @@ func (d dial) reads(t time.Duration) string {
 		return signed(t)
 	}
 	if d.unit == 0 {
-		return inMilliseconds(t)
+		return inUnit(t, d.suffix)
 	}
 	t = (t.Round(min(d.unit, time.Second))%day + day) % day
 	text := fmt.Sprintf("%d:%02d", t/time.Hour, t/time.Minute%60)
@@ -105,9 +106,20 @@ func (d dial) reads(t time.Duration) string {
 	return text
 }
 
-func inMilliseconds(d time.Duration) string {
-	return strings.Replace(strconv.FormatFloat(ms(d.Round(time.Microsecond)), 'f', -1, 64), "-", "−", 1) + "ms"
+// inUnit writes a duration with the given suffix, or else in milliseconds. Minutes and hours get no fraction.
+func inUnit(d time.Duration, suffix string) string {
+	unit, err := duration.Parse("1" + suffix)
+	switch {
+	case suffix == "" || err != nil:
+		unit, suffix = time.Millisecond, "ms"
+	case unit > time.Second && d%unit != 0:
+		return span(d)
+	}
+	amount := float64(d.Round(min(unit, time.Microsecond))) / float64(unit)
+	return strings.Replace(strconv.FormatFloat(amount, 'f', -1, 64), "-", "−", 1) + suffix
 }
+
+func inMilliseconds(d time.Duration) string { return inUnit(d, "ms") }
 
 // span writes a duration in few places: 10ms, 1.5s, 20min. The few nanoseconds that bounds allow for roundings go.
 func span(d time.Duration) string {

@@ -92,13 +92,17 @@ func clockKeys(in *protocol.Instance) []string {
 // readDial checks all readings, and takes the finest of their forms.
 func (g *given) readDial(in *protocol.Instance) error {
 	var units []time.Duration
+	var suffixes []string
 	for _, key := range append(clockKeys(in), timesKey, stampsKey) {
 		texts := []string{in.Text(key)}
 		if key == timesKey || key == stampsKey {
 			texts = items(in.Text(key))
 		}
 		for _, text := range texts {
-			_, unit, err := readReading(text)
+			t, unit, err := readReading(text)
+			if t != 0 {
+				suffixes = append(suffixes, strings.TrimSpace(strings.TrimLeft(text, " +-−–.0123456789")))
+			}
 			if err == nil && units != nil && (unit == 0) != (units[0] == 0) {
 				err = errors.New("some readings are times of day and some durations; all must have one form")
 			}
@@ -109,6 +113,9 @@ func (g *given) readDial(in *protocol.Instance) error {
 	}
 	if units != nil {
 		g.unit = slices.Min(units)
+	}
+	if len(sliceutil.Distinct(suffixes)) == 1 {
+		g.suffix = suffixes[0]
 	}
 	if in.Algorithm != "berkeley" { // the others are about delays
 		g.unit = min(g.unit, time.Millisecond)
