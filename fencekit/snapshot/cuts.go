@@ -61,10 +61,18 @@ func (c *Cuts) Remarks() []logical.Remark { return c.order.Remarks() }
 func (c *Cuts) At(times map[string]time.Duration) (Cut, error) {
 	last := map[string]int{}
 	for _, actor := range slices.Sorted(maps.Keys(times)) {
+		at := times[actor]
+		last[actor] = sort.Search(len(c.log.Events), func(i int) bool { return c.log.Events[i].At > at }) - 1
+	}
+	return c.After(last)
+}
+
+// After returns the cut that has each actor's events up to an index in the log, that index included.
+func (c *Cuts) After(last map[string]int) (Cut, error) {
+	for _, actor := range slices.Sorted(maps.Keys(last)) {
 		if err := c.checkActor(actor); err != nil {
 			return nil, pkg.Errorf("cut: %w", err)
 		}
-		last[actor] = sort.Search(len(c.log.Events), func(i int) bool { return c.log.Events[i].At > times[actor] }) - 1
 	}
 	return c.upTo(last, "has no time")
 }

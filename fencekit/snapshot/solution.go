@@ -25,6 +25,7 @@ func (s *Solution) Steps() []string {
 	if steps == nil {
 		steps = []string{"No token is spurious: each comes from a process that has saved its state."}
 	}
+	steps = append(steps, x.markerLikeNames()...)
 	if speeds := x.speedsInWords(); speeds != "" {
 		steps = append(steps, speeds)
 	}
@@ -40,6 +41,19 @@ func (s *Solution) Steps() []string {
 	return append(steps, fmt.Sprintf("There are %d outcomes, depending on the order of arrivals. In "+
 		"each, the saved values and the values in transit add up to the same total, %d.", len(s.Outcomes), total),
 		assumption+".")
+}
+
+// markerLikeNames returns a remark on each message whose name suggests that a marker was meant.
+func (x *Exercise) markerLikeNames() (remarks []string) {
+	for c, q := range x.queues {
+		for _, name := range sliceutil.Distinct(q.names) {
+			if name == "M" || strings.EqualFold(name, "marker") || strings.EqualFold(name, "token") {
+				remarks = append(remarks, fmt.Sprintf("%q on %s is read as an ordinary message. "+
+					"A marker is written T.", name, x.channel(c)))
+			}
+		}
+	}
+	return remarks
 }
 
 func (x *Exercise) speedsInWords() string {

@@ -4,17 +4,21 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sort"
+	"strconv"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"fence/cmd/fence/internal/causalview"
 	"fence/cmd/fence/internal/cli"
 	"fence/cmd/fence/internal/render"
 	"fence/cmd/fence/internal/runinput"
 	"fence/fencekit/families"
 	"fence/fencekit/logical"
 	"fence/fencekit/snapshot"
+	"fence/fencekit/steps"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -32,14 +36,15 @@ code is 1 if the cut is not consistent.`,
   fence snapshot cut snapshot/chandy-lamport -o cut.png`,
 	}
 	at := cmd.Flags().StringSlice("at", nil,
-		"where to cut: `PROCESS=TIME`, separated by commas; a time without a name applies to all other processes")
+		"where to cut: `PROCESS=TIME`, or PROCESS=EVENT to cut after a named event, separated by commas; "+
+			"a time without a process applies to all other processes")
 	name := cmd.Flags().String("snapshot", "", "the `name` of the snapshot (default: the first)")
 	return runinput.OnLog(a, cmd, func(o *cli.Output, l *trace.Log) error {
 		cuts, err := cutsOf(o, l)
 		if err != nil {
 			return err
 		}
-		cut, times, err := askedCut(l, cuts, *at, *name)
+		cut, points, err := askedCut(l, cuts, *at, *name)
 		if err != nil {
 			return err
 		}
@@ -47,10 +52,12 @@ code is 1 if the cut is not consistent.`,
 			o.App.Remark("the log has %d snapshots; using %q; choose another with --snapshot", len(all), all[0].Name)
 		}
 		across := cuts.Across(cut)
+		answer := strings.TrimSpace(across.String() + " " + points.remark)
 		if cli.IsPicture(o.Format()) {
-			err = o.WritePicture(cutFigure(l, times, across))
+			err = o.WritePicture(cutFigure(l, points, answer))
 		} else {
-			err = render.WithAnswer(o, nil)(across.Frame())
+			rows, invalid := across.Frame()
+			err = render.WithAnswer(o, nil)(rows.WithCaption(answer), invalid)
 		}
 		if err == nil && !across.Consistent() {
 			return render.Found(o, o.Format() == "table" && !o.IsFile(), 1, []string{across.String()})
@@ -72,48 +79,92 @@ func cutsOf(o *cli.Output, l *trace.Log) (*snapshot.Cuts, error) {
 	return cuts, err
 }
 
-// askedCut returns the cut that flags describe, and its time for each actor.
-func askedCut(l *trace.Log, cuts *snapshot.Cuts, at []string, name string) (snapshot.Cut, map[string]time.Duration, error) {
-	times := map[string]time.Duration{}
+// cutPoints says where a cut crosses each process.
+type cutPoints struct {
+	times  map[string]time.Duration
+	last   map[string]int // the last event of the log that is not after the point; nil for a snapshot
+	byName bool           // some point is given by the name of an event
+	remark string
+}
+
+// askedCut returns the cut that flags describe.
+func askedCut(l *trace.Log, cuts *snapshot.Cuts, at []string, name string) (snapshot.Cut, *cutPoints, error) {
+	points := &cutPoints{times: map[string]time.Duration{}}
 	if at == nil {
 		s, err := snapshot.Find(l, name)
 		if err != nil {
-			return nil, nil, fmt.Errorf("%w; use --at to define a cut by time", err)
+			return nil, nil, fmt.Errorf("%w; use --at to define a cut by events or times", err)
 		}
 		for _, i := range s.Saves {
-			times[l.Events[i].Actor] = l.Events[i].At
+			points.times[l.Events[i].Actor] = l.Events[i].At
 		}
 		cut, err := cuts.Of(s)
-		return cut, times, err
+		return cut, points, err
 	}
 	if name != "" {
 		return nil, nil, errors.New("--at and --snapshot each define a cut; give only one of them")
 	}
+	points.last = map[string]int{}
 	for _, text := range at {
-		equals := strings.LastIndexByte(text, '=')
-		actor := strings.TrimSpace(text[:max(equals, 0)])
-		t, err := l.Instant(strings.TrimSpace(text[equals+1:]))
-		if err != nil {
-			return nil, nil, fmt.Errorf("at = %q: must be a time such as P1=12ms: %w", text, err)
+		if err := points.add(l, text); err != nil {
+			return nil, nil, fmt.Errorf("at = %q: %w", text, err)
 		}
-		if _, twice := times[actor]; twice {
-			return nil, nil, fmt.Errorf("at = %q: a process may be given only one time", text)
-		}
-		times[actor] = t
 	}
-	if others, ok := times[""]; ok {
-		delete(times, "")
+	if others, ok := points.times[""]; ok {
 		for _, p := range cuts.Processes {
-			if _, own := times[p.Actor]; !own {
-				times[p.Actor] = others
+			if _, own := points.times[p.Actor]; !own {
+				points.times[p.Actor], points.last[p.Actor] = others, points.last[""]
 			}
 		}
+		delete(points.times, "")
+		delete(points.last, "")
 	}
-	cut, err := cuts.At(times)
-	return cut, times, err
+	cut, err := cuts.After(points.last)
+	return cut, points, err
 }
 
-func cutFigure(l *trace.Log, times map[string]time.Duration, across snapshot.Crossing) (*plots.Figure, error) {
+// add reads one value of --at. A text that can be a time is one, even if an event has that name.
+func (p *cutPoints) add(l *trace.Log, text string) error {
+	equals := strings.LastIndexByte(text, '=')
+	actor, value := strings.TrimSpace(text[:max(equals, 0)]), strings.TrimSpace(text[equals+1:])
+	at, err := l.Instant(value)
+	last := sort.Search(len(l.Events), func(i int) bool { return l.Events[i].At > at }) - 1
+	if err != nil {
+		named := sliceutil.Where(l.Events, func(e trace.Event) bool {
+			return value != "" && e.First("id") == value && (actor == "" || e.Actor == actor)
+		})
+		if len(named) == 0 {
+			return fmt.Errorf("must be the name of an event of the process, or a time such as P1=12ms: %w", err)
+		}
+		if len(named) > 1 {
+			return fmt.Errorf("%d events have this name; give a time instead", len(named))
+		}
+		actor, at, last = named[0].Actor, named[0].At, named[0].Seq
+		p.byName = true
+	} else if _, err := strconv.ParseFloat(value, 64); err == nil && p.remark == "" {
+		p.remark = fmt.Sprintf("The number in %q is read as the time %s, not as a count of events. "+
+			"To cut after an event, give its name.", text, l.When(at))
+	}
+	if _, twice := p.times[actor]; twice {
+		return errors.New("a process may be given only one time or event")
+	}
+	p.times[actor], p.last[actor] = at, last
+	return nil
+}
+
+// cutFigure draws events in their order if times may not separate them, and otherwise on a time axis.
+func cutFigure(l *trace.Log, points *cutPoints, title string) (*plots.Figure, error) {
+	isScenario := l.Header.Params != nil && !runinput.OfAlgorithm(l) && !l.IsLease()
+	if points.byName || isScenario && points.last != nil {
+		h, err := causalview.Of(l, causalview.Options{Stamps: "none"})
+		if err != nil {
+			return nil, err
+		}
+		if d := h.Diagram(title, causalview.OneClock); len(d.Steps)+len(d.Lanes) <= steps.Most {
+			markCut(d, points.last)
+			return plots.Steps(d)
+		}
+	}
 	if runinput.OfAlgorithm(l) {
 		l = families.Named(l.Header.Family).Drawn(l)
 	}
@@ -121,6 +172,18 @@ func cutFigure(l *trace.Log, times map[string]time.Duration, across snapshot.Cro
 	if err != nil {
 		return nil, err
 	}
-	lanes.Cut, lanes.Title = times, across.String()
+	lanes.Cut, lanes.Title = points.times, title
 	return lanes.Figure()
+}
+
+// markCut makes a cut pass before the first step of each lane that is outside it. A lane without one gets a last step.
+func markCut(d *steps.Diagram, last map[string]int) {
+	for lane, process := range d.Lanes {
+		i := slices.IndexFunc(d.Steps, func(s steps.Step) bool { return s.Lane == lane && s.Event > last[process.Name] })
+		if i < 0 {
+			i = len(d.Steps)
+			d.Steps = append(d.Steps, steps.Step{Lane: lane, Words: []string{"(end)"}})
+		}
+		d.Steps[i].Snapshot = 1
+	}
 }
