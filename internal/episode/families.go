@@ -97,7 +97,7 @@ func contention(l *trace.Log) (string, []int) {
 	return "", keys
 }
 
-// victory finds the last election that is won.
+// victory finds the last election that is won, and its announcement.
 func victory(l *trace.Log) (string, []int) {
 	win := last(having(l, indices(l, trace.KindBegin), "span", "leader"), 1)
 	if len(win) == 0 {
@@ -106,7 +106,15 @@ func victory(l *trace.Log) (string, []int) {
 	winner := l.Events[win[0]].Actor
 	// A fault explains why the election was needed, or why others cannot win it.
 	faults := first(indices(l, trace.KindCrash, trace.KindPause), 1)
-	return winner + " wins the election, and is the only leader", slices.Concat(faults, win)
+	var told []int // where each other process first learns of this victory
+	knows := map[string]bool{winner: true}
+	for _, i := range having(l, indices(l, trace.KindAnnounce), "leader", winner) {
+		if e := l.Events[i]; !knows[e.Actor] && e.First("term") == l.Events[win[0]].First("term") {
+			knows[e.Actor] = true
+			told = append(told, i)
+		}
+	}
+	return winner + " wins the election, and is the only leader", slices.Concat(faults, first(told, mostKeys-2), win)
 }
 
 // deliveries finds the first message of a multicast, and its deliveries.
