@@ -15,23 +15,30 @@ type shape int8
 
 const (
 	band    shape = iota // a lease as its client sees it, with the margin at its end
+	wash                 // across all lanes, while two clients believe that they hold the lock
 	bar                  // a stretch of time on a lane
 	arrow                // from one lane to another
 	flag                 // words that point at an instant, below what is on the lane
 	dot                  // an event on the line of its process
 	edge                 // a dashed line through some lanes
+	stair                // a step of the staircase of the highest token
+	write                // a write, at the height of its token
+	tag                  // the token of a short lease, below its bar
+	caret                // a step of a clock
 	step                 // a sentence of the story, from its instant on
 	heading              // the heading of the page
 )
 
 // mark is one thing of a picture. Two are equal if they look the same, so that pictures under different margins can share it.
 type mark struct {
-	shape    shape
-	lane, to int
-	at, end  time.Duration
-	look     string // class of the style sheet
-	text     string // from long to short, with bars between: the longest that has room is shown
-	fence    string // "off" or "on": only while the fence is; "" always
+	shape       shape
+	lane, to    int
+	at, end     time.Duration
+	look        string // class of the style sheet
+	text        string // from long to short, with bars between: the longest that has room is shown
+	fence       string // "off" or "on": only while the fence is; "" always
+	token, rise int64  // of a stair or a write; by how much the next stair is higher
+	share       int    // where the label of an arrow is, in per cent of its length
 }
 
 // shown is a mark, and from which margin of the dial to before which it is there. The margin -1 is no check.
@@ -51,6 +58,8 @@ type scene struct {
 	lease    time.Duration // of which a margin is a share
 	ticks    []tick
 	marks    []shown
+
+	lowest, highest int64 // the tokens of the staircase, which a race has below its lanes
 }
 
 // tick is a time on the axis.
@@ -79,6 +88,23 @@ func (s *scene) top(lane int) int {
 	return y
 }
 
+// height returns the height of the lanes and the staircase.
+func (s *scene) height() int {
+	if s.messages {
+		return s.top(len(s.lanes))
+	}
+	return s.top(len(s.lanes)) + stairsHigh
+}
+
+// side returns the class of a label that starts at an instant, or ends there if the edge of the picture is near.
+// The label takes up to the given percentage of the picture's width.
+func (s *scene) side(at time.Duration, percent int) string {
+	if s.to-at < (s.to-s.from)/100*time.Duration(percent) {
+		return "before"
+	}
+	return "after"
+}
+
 // x is the place of an instant in the picture.
 func (s *scene) x(at time.Duration) string {
 	at = min(max(at, s.from), s.to)
@@ -87,7 +113,8 @@ func (s *scene) x(at time.Duration) string {
 
 // render writes the picture and its story as HTML.
 func (s *scene) render(b *strings.Builder) {
-	high := s.top(len(s.lanes))
+	high := s.height()
+	s.scaleTokens()
 	slices.SortStableFunc(s.marks, func(a, b shown) int { return cmp.Compare(a.shape, b.shape) })
 	fmt.Fprintf(b, "<div class=scene role=slider tabindex=0 aria-label=\"Time; the arrow keys go from event to event\" aria-valuemin=0 data-from=%.3f data-to=%.3f><svg class=wide width=%d height=1></svg><svg height=%d aria-hidden=true>",
 		s.from.Seconds(), s.to.Seconds(), s.wide, high+20)
@@ -95,21 +122,34 @@ func (s *scene) render(b *strings.Builder) {
 	for i, name := range s.lanes {
 		y := s.top(i)
 		look := "lane"
-		if s.tall[i] && !s.messages {
+		if i >= len(s.lanes)-2 && !s.messages {
 			look += fmt.Sprintf(" store%d", len(s.lanes)-i)
 		}
 		fmt.Fprintf(b, `<rect class="%s" x=1 y=%d width=100%% height=%d rx=6 />`, look, y+1, s.top(i+1)-y-4)
 		names += fmt.Sprintf("<text class=name x=8 y=%d>%s</text>", y+15, escaped(name))
 		if s.messages {
-			fmt.Fprintf(b, "<line class=process x1=0 x2=100%% y1=%d y2=%[1]d />", y+nameHigh+barHigh/2)
+			fmt.Fprintf(b, "<line class=process x1=0 x2=100%% y1=%d y2=%[1]d />", s.processLine(i))
 		}
 	}
-	for _, t := range s.ticks {
-		fmt.Fprintf(b, "<text class=name x=%s y=%d>%s</text>", s.x(t.at), high+14, t.text)
+	if y := s.top(len(s.lanes)); !s.messages {
+		fmt.Fprintf(b, `<rect class=lane x=1 y=%d width=100%% height=%d rx=6 />`, y+1, stairsHigh-4)
+		names += fmt.Sprintf("<text class=name x=8 y=%d>Highest token in the store</text>", y+15)
+	}
+	for i, t := range s.ticks {
+		look := "name"
+		if !s.messages && len(s.ticks) > 5 && i%2 == 1 { // a phone has no room for it
+			look = `"name minor"`
+		}
+		fmt.Fprintf(b, "<text class=%s x=%s y=%d>%s</text>", look, s.x(t.at), high+14, t.text)
 	}
 	fmt.Fprintf(b, "</svg><svg class=past height=%d aria-hidden=true>", high+20)
 	for _, m := range s.marks {
 		s.draw(b, m)
+	}
+	for _, m := range s.marks {
+		if m.shape == arrow && m.text != "" { // after all arrows, so that none crosses it
+			s.label(b, m)
+		}
 	}
 	fmt.Fprintf(b, "</svg><svg class=names height=%d aria-hidden=true>%s</svg><i class=head></i></div>\n<ol class=story>", high, names)
 	for _, m := range s.story() {
@@ -132,7 +172,8 @@ func (s *scene) story() []shown {
 // when says from which instant on, at which margins and with which fence a mark is there.
 func (s *scene) when(m shown) string {
 	out := ""
-	if m.shape == flag || m.shape == step { // what else is there ends at the playhead
+	switch m.shape {
+	case flag, step, write, tag, caret: // they reach to the left of their instant; all else ends at the playhead
 		out = fmt.Sprintf(" data-at=%.3f", m.at.Seconds())
 	}
 	if m.low > off || m.high < points {
@@ -151,6 +192,17 @@ func (s *scene) draw(b *strings.Builder, m shown) {
 	switch m.shape {
 	case band:
 		s.band(b, m)
+	case wash:
+		fmt.Fprintf(b, `<rect%s class=wash x=%s width=%.2f%% height=%d />`, when, s.x(m.at),
+			100*float64(m.end-m.at)/float64(s.to-s.from), s.height()-3)
+	case stair:
+		s.stair(b, m)
+	case write:
+		s.write(b, m)
+	case tag:
+		s.tag(b, m)
+	case caret:
+		s.caret(b, m)
 	case bar:
 		fmt.Fprintf(b, `<foreignObject%s x=%s y=%d width=%.2f%% height=%d><div class="bar %s">`, when, s.x(m.at), y,
 			100*float64(min(m.end, s.to)-max(m.at, s.from))/float64(s.to-s.from), barHigh, m.look)
@@ -161,7 +213,7 @@ func (s *scene) draw(b *strings.Builder, m shown) {
 		if m.at-s.from < (s.to-s.from)/2 {
 			x, width, side = s.x(m.at), "100%", "right"
 		}
-		if s.tall[m.lane] {
+		if m.lane >= len(s.lanes)-2 { // a store
 			y += barHigh + 3
 		}
 		fmt.Fprintf(b, `<foreignObject%s x=%s y=%d width=%s height=%d><div class="flag %s %s">`, when, x, y, width, barHigh, side, m.look)
@@ -177,14 +229,13 @@ func (s *scene) draw(b *strings.Builder, m shown) {
 			from, to = y+barHigh/2, to+barHigh/2
 		}
 		fmt.Fprintf(b, `<line%s class="%s" x1=%s y1=%d x2=%s y2=%d />`, when, m.look, s.x(m.at), from, s.x(m.end), to)
-		if m.text != "" {
-			side := "dx=8" // above the arrow
-			if to < from {
-				side = "dx=-8 text-anchor=end"
-			}
-			fmt.Fprintf(b, `<text%s x=%s y=%d %s>%s</text>`, when, s.x((m.at+m.end)/2), (from+to)/2, side, escaped(m.text))
-		}
 	}
+}
+
+// label writes the label of a message.
+func (s *scene) label(b *strings.Builder, m shown) {
+	at, y := s.along(m.mark, m.share)
+	fmt.Fprintf(b, `<text class="label %s" x=%s y=%d>%s</text>`, m.look, s.x(at), y+4, escaped(m.text))
 }
 
 // variants writes the forms of a label, each with a class for the room that it takes.

@@ -76,6 +76,7 @@ func Log(l *trace.Log, title string, notes ...string) (*Page, error) {
 	for _, m := range all {
 		s.add([]mark{{shape: dot, lane: lanes[m.actor], at: at[m.first], look: m.look, text: m.name}, {shape: step, at: at[m.first], text: m.text}}, off, points)
 	}
+	s.placeLabels()
 	return p, nil
 }
 
@@ -250,6 +251,7 @@ func (s *scene) passages(l *trace.Log, lanes map[string]int, first int, at []tim
 		if kind, ok := sent.Get("type"); ok && strings.Trim(m.text, "m0123456789") == "" {
 			m.text = labels.Of(kind) // the name is a number
 		}
+		m.look = messageLook(sent.First("type"))
 		if x.Lost {
 			m.look = "lost"
 		}

@@ -1,7 +1,8 @@
 // The script of the page: it shows, hides and moves what is there, and draws nothing.
 
 /**
- * @typedef {{id: string, shows: Record<string, [number, number]>}} Race
+ * @typedef {{id: string, shows: Record<string, [number, number]>,
+ *   outcomes: Record<string, {from: number, text: string}[]>}} Race
  * @typedef {{trials: number, writes: number, margins: string[], rows: Record<string, [number, number][]>,
  *   limits: Record<string, string[]>}} Board
  * @typedef {{at: number, text: string}} Step
@@ -64,7 +65,8 @@ function seek(at) {
   now = Math.min(Math.max(at, from), to);
   const share = (100 * (now - from)) / (to - from);
   const wide = "7px"; // so that an arrow that arrives at this instant is seen whole
-  /** @type {HTMLElement} */ (scene.querySelector(".past")).style.clipPath = `inset(0 max(0px, ${100 - share}% - ${wide}) 0 0)`;
+  const past = /** @type {HTMLElement} */ (scene.querySelector(".past"));
+  past.style.clipPath = `inset(0 max(4px, ${100 - share}% - ${wide}) 0 0)`;
   /** @type {HTMLElement} */ (scene.querySelector(".head")).style.left = `min(100% - 4px, ${share}% + ${wide})`;
   const view = the("race");
   if (scene.offsetWidth > view.clientWidth) {
@@ -136,7 +138,12 @@ function count(board) {
     const name = row.dataset.posture ?? "";
     const at = Math.min(Math.max(chosen.margin, 0), board.rows[name].length - 1);
     const pair = board.rows[name][at];
-    row.querySelectorAll("td").forEach((cell, i) => {
+    const outcome = data.races[chosen.race].outcomes[name].findLast((o) => o.from <= Math.max(chosen.margin, 0));
+    const [destroyed, stopped, thisRace] = row.querySelectorAll("td");
+    if (thisRace.textContent !== outcome?.text) {
+      thisRace.textContent = outcome?.text ?? "";
+    }
+    [destroyed, stopped].forEach((cell, i) => {
       cell.textContent = grouped.format(pair[i]) + (i === 0 ? board.limits[name][at] : "");
       cell.style.setProperty("--share", String(pair[i] / Math.max(most[i], pair[i], 1)));
     });

@@ -41,6 +41,8 @@ type race struct {
 	stories  [2]*trace.Story // without and with a fence, at the margin that is being told
 	lane     map[string]int  // of the clients
 	inTime   map[string]bool // the writes that arrive under a live lease if nothing holds them back
+
+	outcomes map[string][]outcome // by posture
 }
 
 // newRace tells what was picked.
@@ -51,7 +53,7 @@ func newRace(e fencekit.Experiment, picked fencekit.Picked) (*race, error) {
 		return nil, err
 	}
 	r := &race{e: e, seed: picked.Seed, schedule: s, hold: lease.HoldID(picked.Client, picked.Attempt), at: picked.At,
-		low: off, high: points}
+		low: off, high: points, outcomes: map[string][]outcome{}}
 	r.lease, r.inTime = s.Params.Lease, map[string]bool{}
 	r.id = fmt.Sprintf("%d/%s", picked.Seed, r.hold)
 	if picked.Note != "" { // the same seed may have another race without failovers
@@ -67,7 +69,11 @@ func newRace(e fencekit.Experiment, picked fencekit.Picked) (*race, error) {
 			return nil, err
 		}
 		r.add(marks, k, next)
+		r.score(k, marks)
 		k = next
+	}
+	if err := r.scoreOthers(); err != nil {
+		return nil, err
 	}
 	if picked.Phenomenon == fencekit.PauseWindow {
 		r.low = 0
@@ -122,13 +128,17 @@ func (s *scene) add(marks []mark, low, high int) {
 	}
 }
 
+// posturesAt returns the postures without and with a fence at margin k of the dial.
+func posturesAt(k int) [2]lease.Posture {
+	if k == off {
+		return [2]lease.Posture{lease.Unprotected, lease.Fencing}
+	}
+	return [2]lease.Posture{lease.Check, lease.CheckFencing}
+}
+
 // read runs the schedule under a margin, without and with a fence, up to the end of the picture.
 func (r *race) read(k int) error {
-	postures := [2]lease.Posture{lease.Unprotected, lease.Fencing}
-	if k > off {
-		postures = [2]lease.Posture{lease.Check, lease.CheckFencing}
-	}
-	for i, posture := range postures {
+	for i, posture := range posturesAt(k) {
 		l, err := r.logUpToEnd(posture, marginAt(&r.e.Params, k))
 		if err != nil {
 			return err
@@ -197,13 +207,13 @@ func (r *race) frame(posture lease.Posture) error {
 	return nil
 }
 
-// roundTimes are at most nine times to write below a picture.
+// roundTimes are at most nine times to write below a picture. None is so near its end that it would be cut off.
 func roundTimes(length time.Duration) (out []tick) {
 	every := time.Duration(1)
 	for i := 0; length/every > 8; i++ {
 		every = every * [...]time.Duration{4, 5, 4}[i%3] / 2 // 1, 2, 5, 10 and so on
 	}
-	for at := time.Duration(0); at < length; at += every {
+	for at := time.Duration(0); at < length-length/10; at += every {
 		out = append(out, tick{at, timetext.Short(at)})
 	}
 	return out
@@ -254,11 +264,8 @@ func (r *race) tell(k int) (next int, marks []mark, err error) {
 			next = min(next, max(stops, k+1))
 		}
 	}
-	marks = append(r.service(), r.beliefs()...)
-	marks = append(marks, r.storage(0)...)
-	marks = append(marks, r.storage(1)...)
-	marks = append(marks, r.margins()...)
-	marks = append(marks, r.words()...)
+	marks = slices.Concat(r.service(), r.beliefs(), r.washes(), r.carets(), r.storage(0), r.storage(1),
+		r.staircase(0), r.staircase(1), r.margins(), r.words())
 	if slices.ContainsFunc(r.stories[0].Aborts, func(a trace.Abort) bool { return a.ID == r.write }) {
 		r.high = min(r.high, k)
 	}
@@ -267,11 +274,13 @@ func (r *race) tell(k int) (next int, marks []mark, err error) {
 
 // service is the lane of leases.
 func (r *race) service() (marks []mark) {
+	tagged := 0
 	for _, x := range r.stories[0].Leases {
 		if x.From < r.to && x.To > r.begin {
-			who := client(x.Holder)
-			marks = append(marks, mark{shape: bar, at: x.From, end: x.To, look: r.look(x.Holder),
-				text: fmt.Sprintf("%s has the lock, token %s|%s, token %s|%s|%s", who, x.Token, who, x.Token, who, x.Holder[1:])})
+			text, tags := r.leaseLabel(x, tagged)
+			tagged += len(tags)
+			marks = append(marks, mark{shape: bar, at: x.From, end: x.To, look: r.look(x.Holder), text: text})
+			marks = append(marks, tags...)
 			if x.Hold == r.hold && x.To < r.at {
 				marks = append(marks, mark{shape: edge, to: r.lane[x.Holder], at: x.To})
 			}
@@ -294,10 +303,8 @@ func (r *race) beliefs() (marks []mark) {
 				continue
 			}
 			switch {
-			case p.Paused && p.Bare:
-				m.look, m.text = "stopped", "its lease is over|lease over"
 			case p.Paused:
-				m.look, m.text = "stopped", "paused"
+				m.look, m.text = "stopped", r.pauseLabel(b.Actor, p)
 			case p.Bare:
 				m.look, m.text = "bare", "still thinks it has the lock|thinks it has the lock|no lock!"
 			default:
@@ -340,7 +347,7 @@ func (r *race) storage(fence int) (marks []mark) {
 			value.end = a.At
 			marks = append(marks, value)
 			value = mark{shape: bar, lane: lane, at: a.At, look: r.look(a.By),
-				text: fmt.Sprintf("work of client %[1]s|client %[1]s|%[1]s", a.By[1:])}
+				text: fmt.Sprintf("work of client %[1]s|client %[1]s|C%[1]s", a.By[1:])}
 		}
 	}
 	value.end = r.to

@@ -54,7 +54,8 @@ const boardRows = `JSON.stringify([0, 10, 20, 30].map(k => {
 	dial.value = k;
 	dial.dispatchEvent(new Event("input"));
 	return [...document.querySelectorAll("[data-posture]")].map(row =>
-		[row.dataset.posture, ...[...row.querySelectorAll("td")].map(cell => parseInt(cell.textContent.replaceAll(",", "")))].join(" "));
+		[row.dataset.posture, ...[...row.querySelectorAll("td:not(.outcome)")]
+			.map(cell => parseInt(cell.textContent.replaceAll(",", "")))].join(" "));
 }))`
 
 // The counts of the page are those of the command line, whatever the parameters, in both browsers.
