@@ -28,7 +28,7 @@ func withHitNotes(f frame.Frame, rows []row, rates []*rate) frame.Frame {
 				return nil
 			}
 			count++
-			return []frame.Note{cell.Note(v.High)}
+			return []frame.Note{evidence.NumbersNote(evidence.Hits, v.High, hits.Digits, cell.Fields())}
 		}, q.name)
 	}
 	return f

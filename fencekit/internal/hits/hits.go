@@ -7,10 +7,8 @@ package hits
 import (
 	"math"
 
-	"fence/fencekit/frame"
 	"fence/fencekit/internal/means"
 	"fence/fencekit/interval"
-	"fence/internal/evidence"
 )
 
 const (
@@ -21,6 +19,8 @@ const (
 	Enough = 100
 	// Negligible is the share of an upper limit below which a further cause is ignored. Its bound is far from tight.
 	Negligible = 0.1
+	// Digits is the precision with which a note stores the fields of a cell.
+	Digits = 8
 )
 
 // Effective returns the number of equally weighted hits that would be as precise as those with the given sums.
@@ -146,18 +146,8 @@ func (c Cell) Interval() interval.Interval {
 	return interval.Interval{Estimate: c.Offset + v.Estimate, Low: c.Offset + v.Low, High: c.Offset + v.High}
 }
 
-// Note returns the note that stores the cell, whose upper limit is given.
-func (c Cell) Note(high float64) frame.Note {
-	return evidence.NumbersNote(evidence.Hits, high, 8, c.fields())
-}
-
-// Read sets the cell from the notes of an estimate with the given upper limit, and reports whether they have it.
-func (c *Cell) Read(notes []frame.Note, high float64) bool {
-	return evidence.ReadNumbers(notes, evidence.Hits, high, c.fields()) && c.Weight > 0
-}
-
-// fields lists the numbers of a note. Files have them in this order, so it must not change.
-func (c *Cell) fields() []any {
+// Fields lists the numbers that a note stores. Files have them in this order, so it must not change.
+func (c *Cell) Fields() []any {
 	fields := []any{&c.Weight, &c.Offset}
 	for _, x := range append(c.Plus.fields(), c.Minus.fields()...) {
 		fields = append(fields, x)

@@ -40,7 +40,8 @@ var separators = map[string]string{"sources": "+", "failover-loses": "-"}
 // GridWords returns the arguments of a sweep that repeats a recorded command. It returns false unless the command is
 // fence grid or fence compare.
 func GridWords(command string) (words []string, ok bool) {
-	if !strings.HasPrefix(command+" ", "fence grid ") && !strings.HasPrefix(command+" ", "fence compare ") {
+	args := strings.Fields(command)
+	if len(args) < 2 || args[0] != "fence" || args[1] != "grid" && args[1] != "compare" {
 		return nil, false
 	}
 	for _, flag := range Flags(command) {
