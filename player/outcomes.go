@@ -8,7 +8,7 @@ import (
 	"fence/fencekit/trace"
 )
 
-// outcome is what becomes of the write of a race under one posture, from a margin of the dial on.
+// An outcome is the fate of a race's write under one posture, at the margin From of the dial and above.
 type outcome struct {
 	From int    `json:"from"`
 	Text string `json:"text"`

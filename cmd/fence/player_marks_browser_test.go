@@ -48,7 +48,8 @@ const readRace = `(() => {
 	return {ID: data.races[chosen.race].id, From: from, To: to,
 		Margin: chosen.margin < 0 ? "" : data.board.margins[chosen.margin],
 		Carets: all(".caret", "path"), Pauses: all("foreignObject:has(.stopped)"), Washes: all(".wash"),
-		Leases: all("foreignObject[y='19'], .tag"), Writes: all(".write", "circle, path"), Stairs: all(".stair", "line"),
+		Leases: all("foreignObject[y='19'], .tag"), Writes: all(".write", "circle, path"),
+		Stairs: all(".stair", "line"),
 		Outcomes: Object.fromEntries([...document.querySelectorAll("[data-posture]")]
 			.map(row => [row.dataset.posture, row.querySelector(".outcome").textContent]))};
 })()`
@@ -219,7 +220,8 @@ func (p drawnRace) compareWashes(t *testing.T, story *trace.Story) {
 			return min(math.Abs(at-m.From), math.Abs(at-m.To)) < (p.To-p.From)/500
 		})
 		if isWashed != (believers > 1) && !isAtEdge {
-			t.Fatalf("at %.3f s, %d clients believe that they hold the lock; the washes are %v", at, believers, p.Washes)
+			t.Fatalf("at %.3f s, %d clients believe that they hold the lock; the washes are %v",
+				at, believers, p.Washes)
 		}
 	}
 }

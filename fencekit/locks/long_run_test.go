@@ -68,7 +68,8 @@ func TestFirstHalvesOfScriptedRuns(t *testing.T) {
 		{"|at 21s crash P1", "takeover_s", 9.5}, {"|at 71s crash P1", "takeover_s", 0},
 		{"|at 51s crash P1", "leaderless_pct", 4},
 	} {
-		m := Family.Measures[slices.IndexFunc(Family.Measures, func(m protocol.Measure) bool { return m.Name == c.measure })]
+		i := slices.IndexFunc(Family.Measures, func(m protocol.Measure) bool { return m.Name == c.measure })
+		m := Family.Measures[i]
 		if got, _ := m.FirstHalf(run(t, "plain", 2, 1, steady+c.knobs)); math.Abs(got-c.want) > 1e-6 {
 			t.Errorf("%s with %q: the first half has %v, want %v", c.measure, c.knobs, got, c.want)
 		}

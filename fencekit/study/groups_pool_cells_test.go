@@ -65,7 +65,8 @@ func TestSumsAreNotUsedForAnotherValue(t *testing.T) {
 	doubled := sliceutil.Map(frame.Must(frame.Col[float64](all.f, "messages_per_entry")), func(x float64) float64 {
 		return 2 * x
 	})
-	want := 2 * rareresult.LimitsOf(all.GroupBy("algorithm").Mean("messages_per_entry").f, "messages_per_entry", 0).Estimate
+	pooled := all.GroupBy("algorithm").Mean("messages_per_entry")
+	want := 2 * rareresult.LimitsOf(pooled.f, "messages_per_entry", 0).Estimate
 	all.f = evidence.WithValues(all.f, all.column("messages_per_entry"), doubled)
 	got := rareresult.LimitsOf(all.GroupBy("algorithm").Mean("messages_per_entry").f, "messages_per_entry", 0).Estimate
 	if math.Abs(got-want) > 1e-9*want {
@@ -151,8 +152,10 @@ func TestAStrayPartIsNamed(t *testing.T) {
 	} {
 		remedy := strayParts(Concat("", part(1, ""), part(51, stray)).origins(), Table{})[0].Remedy
 		mean := Concat("", c.parts...).GroupBy(c.by).Mean("abort_pct")
-		found := sliceutil.Where(caveatsOf(mean, "abort_pct"), func(c evidence.Caveat) bool { return c.Remedy == remedy })
-		if c.want == "" && found != nil || c.want != "" && (len(found) != 1 || !strings.HasSuffix(found[0].Fact, c.want)) {
+		isAboutParts := func(c evidence.Caveat) bool { return c.Remedy == remedy }
+		found := sliceutil.Where(caveatsOf(mean, "abort_pct"), isAboutParts)
+		isNamed := len(found) == 1 && strings.HasSuffix(found[0].Fact, c.want)
+		if c.want == "" && found != nil || c.want != "" && !isNamed {
 			t.Errorf("%s: got %v, want %q", c.name, found, c.want)
 		}
 	}

@@ -1,8 +1,6 @@
 package study
 
 import (
-	"slices"
-
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
 	"fence/internal/evidence"
@@ -21,7 +19,11 @@ func (t Table) notingStrayParts(by []string) Table {
 	c, notes := t.column(swept[0]), make([][]frame.Note, t.f.Rows())
 	keys := Table{f: nb.Must(t.f.Select(by...))}
 	for _, rows := range t.rowsByKey(by) {
-		all := sliceutil.Distinct(slices.Concat(sliceutil.Map(rows, c.Notes)...))
+		var all []frame.Note
+		for _, row := range rows {
+			all = append(all, c.Notes(row)...)
+		}
+		all = sliceutil.Distinct(all)
 		sweeps := originsIn(all)
 		distinct, seeds := countSeeds(all)
 		if len(sweeps) < 2 || len(evidence.OfKind(all, evidence.Seeds)) < len(sweeps) || distinct < seeds {

@@ -118,7 +118,8 @@ func TestLengthOfARunWithOwnDesigns(t *testing.T) {
 		t.Logf("%s: %+v", kind, byKind[kind])
 	}
 	if all.wrong == 0 || 10*all.missed > all.wrong {
-		t.Errorf("%d of %d rows that are more than 20 %% wrong have no caveat, want at most 10 %%", all.missed, all.wrong)
+		t.Errorf("%d of %d rows that are more than 20 %% wrong have no caveat, want at most 10 %%",
+			all.missed, all.wrong)
 	}
 	if c := byKind["neither"]; 20*c.needless > c.agreeing {
 		t.Errorf("%d of %d right rows without own timings or unequal clients have a caveat, want at most 5 %%",

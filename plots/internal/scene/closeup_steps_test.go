@@ -38,7 +38,8 @@ func TestACloseUpShowsOnlyStepsThatDecideACheck(t *testing.T) {
 		for _, mark := range marksOf(c.scene, "clock step") {
 			step, story := c.w.log.Events[mark.from.seq], c.w.Story()
 			isDecided := func(check trace.Check) bool {
-				return check.Actor == step.Actor && check.At >= step.At && c.w.Has(check.Seq) && dependsOnSteps(story, check)
+				return check.Actor == step.Actor && check.At >= step.At && c.w.Has(check.Seq) &&
+					dependsOnSteps(story, check)
 			}
 			if !slices.ContainsFunc(story.Checks, isDecided) {
 				t.Errorf("seed %d: no check depends on the step %v", seed, step)

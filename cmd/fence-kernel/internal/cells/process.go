@@ -83,6 +83,6 @@ func noteOn(unseen []string) string {
 	if unseen == nil {
 		return ""
 	}
-	return fmt.Sprintf("Shell commands do not see that a Go cell changed %s. Use %%cd or %%env to change it for both.\n",
-		textutil.Join(distinct(unseen), "and"))
+	return fmt.Sprintf("Shell commands do not see that a Go cell changed %s. "+
+		"Use %%cd or %%env to change it for both.\n", textutil.Join(distinct(unseen), "and"))
 }

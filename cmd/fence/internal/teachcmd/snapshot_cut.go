@@ -179,7 +179,8 @@ func cutFigure(l *trace.Log, points *cutPoints, title string) (*plots.Figure, er
 // markCut makes a cut pass before the first step of each lane that is outside it. A lane without one gets a last step.
 func markCut(d *steps.Diagram, last map[string]int) {
 	for lane, process := range d.Lanes {
-		i := slices.IndexFunc(d.Steps, func(s steps.Step) bool { return s.Lane == lane && s.Event > last[process.Name] })
+		isOutside := func(s steps.Step) bool { return s.Lane == lane && s.Event > last[process.Name] }
+		i := slices.IndexFunc(d.Steps, isOutside)
 		if i < 0 {
 			i = len(d.Steps)
 			d.Steps = append(d.Steps, steps.Step{Lane: lane, Words: []string{"(end)"}})
