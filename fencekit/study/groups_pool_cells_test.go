@@ -103,7 +103,7 @@ func TestReleasedSumsKeepTheirMeaning(t *testing.T) {
 	}{
 		{"rare", "posture", "work_destroyed_per_write",
 			sweepWith("postures=check pause=lognormal(20ms,1) sources=pauses sampling=rare trials=40960")},
-		{"mutex", "algorithm", "entry_delay",
+		{"mutex", "algorithm", "handover_delay",
 			inParts(&mutex.Family, 1, 100, "algorithm=coordinator n=4 load=0.5")},
 	} {
 		got := rareresult.LimitsOf(releasedParts("0.10.0", c.name).GroupBy(c.by).Mean(c.column).f, c.column, 0)

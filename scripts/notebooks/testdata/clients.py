@@ -2,7 +2,6 @@
 import json
 import os
 import queue
-import sys
 import time
 import unittest
 
