@@ -47,7 +47,9 @@ func (s *server) newcomerSees(t *testing.T) {
 				}
 			}
 		}
-		p.until(`[...document.querySelectorAll(".output img")].filter(i => i.naturalWidth).length === %d`, pictures)
+		// A slider has a picture in each of its two outputs, and only one of them may be visible.
+		p.until(`[...document.querySelectorAll(".output img")].filter(i => i.naturalWidth && i.checkVisibility())
+			.length === %d`, pictures)
 		if got := ask[int](p, `document.querySelectorAll(".output table").length`); got != tables {
 			t.Errorf("%s: the page shows %d tables, want %d", name, got, tables)
 		}
