@@ -266,6 +266,17 @@ func TestOneValueInOneBin(t *testing.T) {
 	}
 }
 
+func TestHistogramMedianLiesBetweenTheMiddleValues(t *testing.T) {
+	f := frame.Must(frame.New(frame.Floats("x", []float64{200, 10, 100, 20})))
+	figure, err := plots.Histogram{Column: "x"}.Figure(f)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(figure.Alt, "median is 60.") {
+		t.Errorf("got %q, want a median of 60", figure.Alt)
+	}
+}
+
 func TestHistogramRefusesBadInput(t *testing.T) {
 	nan := math.NaN()
 	good := floats(1, 2, 3)
