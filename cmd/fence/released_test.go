@@ -31,8 +31,8 @@ import (
 	"fence/internal/testenv"
 )
 
-// What the releases had, and what they wrote, is in testdata/released: scripts and stored files of those days work in every
-// later version. Lists may only grow (go test -update adds to them). The files are never written anew.
+// The folder testdata/released lists what scripts rely on, and has files that each release wrote. go test -update only
+// adds to the lists. The files are never written anew.
 
 func TestReleasedCommandsAndFlagsStay(t *testing.T) {
 	lines := released.Commands(rootcmd.NewRoot(new(cli.App)))
@@ -229,6 +229,8 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 		{"compare --params 0.8.0/params.yaml --print-params", "0.8.0/params.yaml"},
 		{"lanes --schedule 0.9.0/warm.json -f log", "0.9.0/warm.log"},
 		{"compare --params 0.9.0/params.yaml --print-params", "0.9.0/params.yaml"},
+		{"lanes --schedule 0.10.0/long.json -f log", "0.10.0/long.log"},
+		{"compare --params 0.10.0/params.yaml --print-params", "0.10.0/params.yaml"},
 		{"snapshot solve 0.6.0/exercise.yaml -f csv", "0.6.0/exercise.csv"},
 	} {
 		got, want := MustRun(t, append(Words(c.args), "--quiet")...), ReadFile(t, c.want)
@@ -253,7 +255,7 @@ func TestReleasedLogsOpenWhole(t *testing.T) {
 		"application.ndjson", "election.log", "election.ndjson",
 		"0.4.0/finish.log", "0.4.0/rare.log", "0.4.0/leader.log", "0.4.0/unread.log", "0.5.0/system.log",
 		"0.6.0/leader.log", "0.6.0/bully.log", "0.6.0/raft.log", "0.6.0/downtime.log",
-		"0.7.0/head-start.log", "0.7.0/release.log", "0.8.0/rmw.log", "0.9.0/warm.log"}
+		"0.7.0/head-start.log", "0.7.0/release.log", "0.8.0/rmw.log", "0.9.0/warm.log", "0.10.0/long.log"}
 	for _, file := range frame.Must(os.ReadDir("families")) {
 		names = append(names, "families/"+file.Name())
 	}

@@ -18,8 +18,8 @@ func isPublic(dir string) bool {
 	return !anyMatch(private, dir) && !slices.Contains(strings.Split(dir, "/"), "internal")
 }
 
-// TestReleasedNamesStay checks that every released name is still exported with the same type, so that users' programs
-// still compile. The tests of cmd/fence check commands, flags and stored files.
+// TestReleasedNamesStay checks that the names in the user docs, and all names of the packages for notebooks, are still
+// exported with the same type. The tests of cmd/fence check commands, flags and stored files.
 func TestReleasedNamesStay(t *testing.T) {
 	var folders []string
 	for _, p := range loadPackages(t, modulePath(t)) {
@@ -27,7 +27,8 @@ func TestReleasedNamesStay(t *testing.T) {
 			folders = append(folders, "./"+p.dir)
 		}
 	}
-	released.Check(t, "internal/lint/testdata/released.txt", released.Names(t, folders...), *update)
+	released.CheckNames(t, "internal/lint/testdata/released.txt", released.Names(t, folders...), *update,
+		"fencekit/study", "fencekit/nb", "fencekit/picker")
 }
 
 // arrowPackages have a list of their own, because their dependencies take minutes to compile.
@@ -35,5 +36,5 @@ var arrowPackages = []string{"./fencekit/frame/arrowio", "./fencekit/frame/parqu
 
 func TestReleasedArrowNamesStay(t *testing.T) {
 	testenv.Slow(t)
-	released.Check(t, "internal/lint/testdata/released-arrow.txt", released.Names(t, arrowPackages...), *update)
+	released.CheckNames(t, "internal/lint/testdata/released-arrow.txt", released.Names(t, arrowPackages...), *update)
 }

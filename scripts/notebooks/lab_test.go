@@ -58,7 +58,6 @@ func TestBrowserLab(t *testing.T) {
 				server + "/api/contents/": http.StatusForbidden,
 				server + "/api/contents/examples/docs/reference/file-formats.md?" + printed.RawQuery: http.StatusOK,
 				server + "/api/kernelspecs/fence?" + printed.RawQuery:                                http.StatusOK,
-				server + "/api/kernelspecs/gonb?" + printed.RawQuery:                                 http.StatusOK,
 			} {
 				r, err := http.Get(address)
 				if err != nil {

@@ -14,11 +14,7 @@ import (
 // With update it adds the latter to the file instead. Nothing is ever taken out.
 func Check(t testing.TB, file string, now []string, update bool) {
 	t.Helper()
-	text, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	listed := strings.FieldsFunc(string(text), func(r rune) bool { return r == '\n' || r == '\r' })
+	listed := readList(t, file)
 	if gone := missing(now, listed); len(gone) > 0 {
 		t.Errorf("%s: released, and gone or changed:\n%s", file, strings.Join(gone, "\n"))
 	}
@@ -31,6 +27,34 @@ func Check(t testing.TB, file string, now []string, update bool) {
 		t.Errorf("%s: not listed:\n%s\nOnce released, these stay for good. If users need them, list them: "+
 			"in this package's folder, run go test -run %s -update", file, strings.Join(added, "\n"), t.Name())
 	}
+}
+
+// CheckNames is like [Check] for the lines of [Names]. It guards the names that the file lists, and every name of the
+// packages in whole. Other names may come and go.
+func CheckNames(t testing.TB, file string, now []string, update bool, whole ...string) {
+	t.Helper()
+	listed := map[string]bool{}
+	for _, line := range readList(t, file) {
+		name, _, _ := strings.Cut(line, " ")
+		listed[name] = true
+	}
+	var guarded []string
+	for _, line := range now {
+		name, _, _ := strings.Cut(line, " ")
+		if path, _, _ := strings.Cut(name, "."); listed[name] || slices.Contains(whole, path) {
+			guarded = append(guarded, line)
+		}
+	}
+	Check(t, file, guarded, update)
+}
+
+func readList(t testing.TB, file string) []string {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.FieldsFunc(string(text), func(r rune) bool { return r == '\n' || r == '\r' })
 }
 
 // missing returns the lines of want that are not in have.

@@ -46,6 +46,26 @@ func TestAListOnlyGrowsAndOnlyOnRequest(t *testing.T) {
 	}
 }
 
+func TestOnlyListedNamesAndWholePackagesAreGuarded(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "list")
+	if err := os.WriteFile(file, []byte("a/p.Shown int\n"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	for now, want := range map[string]string{
+		"a/p.Shown int":                 "",
+		"a/p.Shown int,a/p.Other int":   "",
+		"a/p.Shown int,a/whole.New int": "not listed:\na/whole.New int",
+		"a/p.Shown uint":                "gone or changed:\na/p.Shown int",
+		"a/p.Other int":                 "gone or changed:\na/p.Shown int",
+	} {
+		f := &failures{TB: t}
+		CheckNames(f, file, strings.Split(now, ","), false, "a/whole")
+		if want == "" && f.said != "" || !strings.Contains(f.said, want) {
+			t.Errorf("%s: got %q, want %q", now, f.said, want)
+		}
+	}
+}
+
 func ExampleCommands() {
 	root := &cobra.Command{Use: "a"}
 	root.PersistentFlags().IntP("num", "n", 1, "")

@@ -21,9 +21,9 @@ var update = flag.Bool("update", false, "add what is new to the released lists; 
 // kept has the lists of what is released, and files that the released program wrote. Those are never written anew.
 const kept = "testdata/released/"
 
-// TestReleasedNamesStay covers the whole module.
+// TestReleasedNamesStay covers the names of this module that the user docs show.
 func TestReleasedNamesStay(t *testing.T) {
-	released.Check(t, kept+"names.txt", released.Names(t, "../../..."), *update)
+	released.CheckNames(t, kept+"names.txt", released.Names(t, "../../..."), *update)
 }
 
 func TestReleasedCommandsAndFlagsStay(t *testing.T) {

@@ -126,8 +126,7 @@ func (l *lab) goEnv(name string, env ...string) []string {
 
 // findJupyter returns the program that starts the wanted kind of Jupyter, on PATH or in the user's cache.
 func (l *lab) findJupyter() (string, error) {
-	folders := []string{l.jupyterFolder("lab"), l.jupyterFolder("notebook"),
-		filepath.Join(l.cache, "jupyter")} // earlier versions installed into the last
+	folders := []string{l.jupyterFolder("lab"), l.jupyterFolder("notebook")}
 	for _, kind := range []string{"lab", "notebook"} {
 		if cmp.Or(l.Jupyter, kind) != kind {
 			continue
