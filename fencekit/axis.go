@@ -14,7 +14,7 @@ import (
 
 // Axis is one parameter of a grid and its values, as text. [Range] returns an axis with evenly spaced values.
 type Axis struct {
-	Name   string   // the name of one of the Parameters
+	Name   string   // the name of one of the Parameters, or seed
 	Values []string // each may be an expression, as for [Experiment.Set]
 	// Rated applies to an axis of the parameter pause. If it is true, a value that is a recording with a known pause
 	// rate also sets pause-rate to that rate.
@@ -30,6 +30,15 @@ const kindText = "text"
 
 // parameter describes the axis's column. A name that is not built in belongs to one of the user's own parameters.
 func (x Axis) parameter() Parameter {
+	if x.Name == "seed" {
+		a := seedAxis
+		for _, text := range x.Values {
+			if _, err := strconv.ParseInt(strings.TrimSpace(text), 10, 64); err != nil {
+				a.Kind = kindText
+			}
+		}
+		return a
+	}
 	a, err := LookupParameter(x.Name)
 	if err == nil {
 		isText := func(value string) bool { return a.isComputed(value) || strings.TrimSpace(value) == autoWarmUp }
@@ -50,6 +59,9 @@ func (x Axis) parameter() Parameter {
 
 // cell returns the axis's value in a combination. An expression keeps its text.
 func (x Axis) cell(e *Experiment) string {
+	if x.Name == "seed" {
+		return e.replicate
+	}
 	if text, bound := e.bindings.texts[x.Name]; bound {
 		return text
 	}

@@ -420,7 +420,7 @@ func TestBadExperimentsAreRefused(t *testing.T) {
 		{"no trials", func(e *fencekit.Experiment) { e.Trials = 0 }, "trials = 0"},
 		{"too many trials", func(e *fencekit.Experiment) { e.Trials = 1 << 60 }, "trials = 1152921504606846976"},
 		{"no posture", func(e *fencekit.Experiment) { e.Postures = nil }, "postures"},
-		{"seeds beyond the last", func(e *fencekit.Experiment) { e.Seed = math.MaxUint64 - 2 },
+		{"seeds beyond the last", func(e *fencekit.Experiment) { e.Seed, e.SeedIsFirst = math.MaxUint64-2, true },
 			"seed = 18446744073709551613"},
 		{"no lease", func(e *fencekit.Experiment) { e.Params.Lease = 0 }, "lease = 0s"},
 	} {

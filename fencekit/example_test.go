@@ -35,7 +35,7 @@ func ExampleCompare() {
 	f, err := fencekit.Compare(context.Background(), fencekit.New())
 	show(f, err, "posture", "sent", "aborted", "unlocked_applied", "work_destroyed", "both_held")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters
+	// 150 trials (seeds 1 to 150) used default parameters. The trials have pauses, clock steps and network delay
 	// posture      sent  aborted  unlocked_applied  work_destroyed  both_held
 	// unprotected  3946        0              1144             662       1597
 	// check        2880     1066                78              15       1597
@@ -50,7 +50,7 @@ func ExampleCompare_intervals() {
 	show(f, err, "posture", "abort_pct", "abort_pct_low", "abort_pct_high", "work_destroyed_diff",
 		"work_destroyed_diff_low", "work_destroyed_diff_high")
 	// Output:
-	// 150 trials (seeds 1 to 150) used margin 500ms
+	// 150 trials (seeds 1 to 150) used margin 500ms. The trials have pauses, clock steps and network delay
 	// posture        abort_pct  abort_pct_low  abort_pct_high  work_destroyed_diff  work_destroyed_diff_low  work_destroyed_diff_high
 	// unprotected         0.00            0.0          0.0760                    -                        -                         -
 	// check+fencing      36.77           35.3         38.2448               -4.413                   -4.622                    -4.204
@@ -62,7 +62,7 @@ func ExampleSources() {
 	f, err := fencekit.Sources(context.Background(), e)
 	show(f, err, "sources", "posture", "aborted", "unlocked_applied", "work_destroyed")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters
+	// 150 trials (seeds 1 to 150) used default parameters. The trials have pauses, clock steps, network delay and clock drift
 	// sources  posture      aborted  unlocked_applied  work_destroyed
 	// none     unprotected        0                 0               0
 	// none     check              0                 0               0
@@ -84,7 +84,7 @@ func ExampleMarginSweep() {
 	f, err := fencekit.MarginSweep(context.Background(), e, fencekit.DefaultMargins())
 	show(f, err, "margin_ms", "abort_pct", "unlocked_applied", "work_destroyed", "both_held")
 	// Output:
-	// 80 trials (seeds 1 to 80) used default parameters
+	// 80 trials (seeds 1 to 80) used default parameters. The trials have pauses, clock steps and network delay
 	// margin_ms  abort_pct  unlocked_applied  work_destroyed  both_held
 	//         0      28.16                41               5        899
 	//       250      30.85                25               5        899
@@ -110,9 +110,8 @@ func ExampleDrift() {
 		fmt.Println(err)
 		return
 	}
-	fmt.Print(withoutVersion(f.String()))
+	fmt.Print(f.WithCaption(""))
 	// Output:
-	// 2,000 trials (seeds 1 to 2000) used default parameters; every row sets its own sources, drift and margin
 	// sources       drift_ppm  margin_ms  aborted  sent_over
 	// pauses,drift     -10000          0    14568         13
 	// pauses,drift     -10000         31    14583          0
@@ -126,7 +125,7 @@ func ExampleFailover() {
 	f, err := fencekit.Failover(context.Background(), e)
 	show(f, err, "failover", "posture", "refused", "refused_live", "same_token", "work_destroyed")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters. Holds are counted after a warm-up of up to 150 s
+	// 150 trials (seeds 1 to 150) used default parameters. The trials have pauses, clock steps, network delay, lossy failovers and lossless failovers. Holds are counted after a warm-up of up to 150 s
 	// failover   posture  refused  refused_live  same_token  work_destroyed
 	// none       fencing      709             0           0               0
 	// none       strict       709             0           0               0
@@ -142,7 +141,7 @@ func ExampleControl() {
 	f, err := fencekit.Control(context.Background(), e)
 	show(f, err, "posture", "trials", "seeds_differing", "schedules_differing", "both_held", "identical")
 	// Output:
-	// 240 trials (seeds 1 to 240) used default parameters
+	// 240 trials (seeds 1 to 240) used default parameters. The trials have pauses, clock steps and network delay
 	// posture      trials  seeds_differing  schedules_differing  both_held  identical
 	// unprotected     240                0                    0       2572  true
 	// check           240                0                    0       2572  true
@@ -157,11 +156,11 @@ func ExampleGrid() {
 		fencekit.Axis{Name: "pause", Values: []string{"uniform(1s,17s)", "lognormal(20ms,1.2)"}})
 	show(f, err, "lease_ms", "pause", "posture", "abort_pct", "work_destroyed")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters. The rows differ in lease (3s, 10s) and pause (uniform(1s,17s), lognormal(20ms,1.2)). The work takes 390ms to 2.85s with a lease of 3s and 1.3s to 9.5s with a lease of 10s. Holds are counted after a warm-up of up to 75 s
+	// 150 trials (seeds 1 to 150) used default parameters. The trials have pauses. The rows differ in lease (3s, 10s) and pause (uniform(1s,17s), lognormal(20ms,1.2))
 	// lease_ms  pause                posture  abort_pct  work_destroyed
-	//     3000  uniform(1s,17s)      check      27.0147              15
-	//     3000  lognormal(20ms,1.2)  check       0.0621               0
-	//    10000  uniform(1s,17s)      check      20.9742               3
+	//     3000  uniform(1s,17s)      check      27.4059              16
+	//     3000  lognormal(20ms,1.2)  check       0.0823               0
+	//    10000  uniform(1s,17s)      check      15.6286               4
 	//    10000  lognormal(20ms,1.2)  check       0.0000               0
 }
 
@@ -171,7 +170,7 @@ func ExampleTrials() {
 	f, err := fencekit.Trials(context.Background(), e)
 	show(f, err, "seed", "posture", "sent", "aborted", "work_destroyed", "refused")
 	// Output:
-	// 2 trials (seeds 1 to 2) used default parameters
+	// 2 trials (seeds 1 to 2) used default parameters. The trials have pauses, clock steps and network delay
 	// seed  posture      sent  aborted  work_destroyed  refused
 	//    1  unprotected    27        0               4        0
 	//    1  check          23        4               0        0
@@ -202,7 +201,7 @@ func ExampleTop() {
 	f, err := fencekit.Top(context.Background(), e, lease.WorkDestroyed, 3)
 	show(f, err, "seed", "posture", "work_destroyed")
 	// Output:
-	// the 3 seeds with the highest work_destroyed; 1,000 trials (seeds 1 to 1000) used default parameters
+	// the 3 seeds with the highest work_destroyed; 1,000 trials (seeds 1 to 1000) used default parameters. The trials have pauses, clock steps and network delay
 	// seed  posture      work_destroyed
 	//  239  unprotected               9
 	//  503  unprotected               9

@@ -94,6 +94,9 @@ func (a Parameter) isComputed(text string) bool {
 // assign gives a parameter a value or an expression. It does not evaluate the expressions.
 func (e *Experiment) assign(name, text string) error {
 	text = strings.TrimSpace(text)
+	if name == "seed" {
+		return e.assignSeed(text)
+	}
 	if _, isOwn := e.ownDefaults()[name]; isOwn {
 		return e.assignOwn(name, text)
 	}
@@ -112,9 +115,6 @@ func (e *Experiment) assign(name, text string) error {
 		}
 	}
 	e.bindings.unbind(name)
-	if !slices.Contains(e.assigned, a.Name) {
-		e.assigned = append(slices.Clip(e.assigned), a.Name)
-	}
 	return a.Set(&e.Params, text)
 }
 

@@ -41,6 +41,7 @@ func TestGridIsCompareAtEveryCombination(t *testing.T) {
 		}
 	}
 	e.Params.PauseP, e.Params.ReadModifyWrite = 0.5, true
+	e.Params.AllowUnused()
 	row := 0
 	for _, length := range axes[0].Values {
 		for _, sources := range axes[1].Values {
@@ -81,8 +82,8 @@ func TestGridNamesItsAxes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := "used default parameters. The rows differ in sources (none, pauses+delay), margin (0s … 2s, " +
-		"5 values) and rmw (true). Holds are counted after a warm-up of 45 s; fence "
+	want := "The trials have pauses and network delay. The rows differ in sources (none, pauses+delay), " +
+		"margin (0s … 2s, 5 values) and rmw (true). Holds are counted after a warm-up of 45 s; fence "
 	if !strings.Contains(f.Caption(), want) {
 		t.Errorf("caption: got %s, want it to say %s", f.Caption(), want)
 	}
@@ -133,7 +134,6 @@ func TestGridCellsCanBeGivenBack(t *testing.T) {
 func TestGridColumnsHaveTheirUnits(t *testing.T) {
 	e := fencekit.New()
 	e.Trials = 2
-	e.Params.Sources = lease.Drift
 	f, err := fencekit.Grid(context.Background(), e, fencekit.Axis{Name: "drift", Values: []string{"-200", "200"}},
 		fencekit.Axis{Name: "gap", Values: []string{"1ms"}}, fencekit.Axis{Name: "pause-p", Values: []string{"0.5"}})
 	if err != nil {
@@ -176,7 +176,7 @@ func TestIdleParametersDecideNothing(t *testing.T) {
 		{"wire-off", "3s", nil, "sources = all includes delay, so wire is used instead", "sources"},
 		{"wire-off", "3s", sources(lease.Pauses), "", ""},
 		{"failover-every", "3s", nil, "failover = none", "failover"},
-		{"failover-every", "3s", lossy, "", ""},
+		{"failover-every", "30s", lossy, "", ""},
 		{"failover-loses", "9", func(p *lease.Params) { p.Failover = lease.Consensus }, "failover = consensus", "failover"},
 		{"failover-loses", "9", lossy, "", ""},
 		{"margin", "500ms", nil, "", ""},
@@ -198,6 +198,10 @@ func TestIdleParametersDecideNothing(t *testing.T) {
 		if err := a.Set(&e.Params, c.value); err != nil {
 			t.Fatal(err)
 		}
+		if _, err := fencekit.Compare(t.Context(), e); (err != nil) != (by == "sources" || by == "failover") {
+			t.Errorf("%s = %s: got the error %v, though Idle says %q", c.name, c.value, err, why)
+		}
+		e.Params.AllowUnused()
 		after, err2 := fencekit.Compare(context.Background(), e)
 		if err1 != nil || err2 != nil {
 			t.Fatal(err1, err2)

@@ -94,7 +94,7 @@ func (d *design) eachTrial(ctx context.Context, e *Experiment,
 			source := r.source(rowID{c, k})
 			for i, o := range r.outcomes {
 				rows = append(rows, trialRow{outcome: o, source: source, timeline: r.positions[c].timeline,
-					seed: int64(e.Seed) + int64(i)})
+					seed: int64(d.combinations[c].Seed) + int64(i)})
 				of = append(of, rowID{c, k})
 			}
 		}

@@ -37,7 +37,7 @@ func keys(t *testing.T, b []byte) (names []string) {
 
 func TestParametersAreTheKeysOfTheFile(t *testing.T) {
 	p := lease.Default()
-	p.WarmUp = 0 // the default is omitted
+	p.WarmUp, p.End = 0, lease.EndAuto // auto is omitted
 	b, err := json.Marshal(p)
 	if err != nil {
 		t.Fatal(err)
@@ -152,20 +152,22 @@ func TestRangesOfOne(t *testing.T) {
 func TestDescribe(t *testing.T) {
 	e := fencekit.New()
 	e.Trials, e.Seed = 12000, 5
-	const want = "12,000 trials (seeds 5 to 12004) used default parameters; " + trace.Program
+	const faults = "The trials have pauses, clock steps and network delay"
+	const want = "12,000 trials (seeds 4000000001 to 4000012000) used default parameters. " + faults + "; " +
+		trace.Program
 	if got := e.Describe(); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	e.Trials, e.Params.Lease, e.Params.ReadModifyWrite = 1, 2*time.Second, true
 	if got, want := e.Describe(),
-		"1 trial (seed 5) used lease 2s, rmw true. The work takes 260ms to 1.9s with a lease of 2s. "+
+		"1 trial (seed 5) used lease 2s, rmw true. "+faults+". "+
 			"Holds are counted after a warm-up of 45 s; "+trace.Program; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	for _, c := range []struct{ name, value, want string }{
-		{"work", "uniform(1s,2s)", "lease 2s, work uniform(1s,2s), rmw true. Holds"}, // no share of anything
+		{"work", "uniform(1s,2s)", "lease 2s, work uniform(1s,2s), rmw true. " + faults + ". Holds"}, // no share of anything
 		{"work", "exp(0.3)", "work takes 600ms on average with a lease of 2s. Holds"},
-		{"pause-rate", "18.830084773323506", "pause-rate 18.83, rmw true. The work"},
+		{"pause-rate", "18.830084773323506", "pause-rate 18.83, rmw true. "},
 	} {
 		a, err := fencekit.LookupParameter(c.name)
 		if err != nil {
@@ -179,17 +181,18 @@ func TestDescribe(t *testing.T) {
 
 func TestDescribeSaysWhatIsReplayed(t *testing.T) {
 	p := lease.Default()
+	p.End = lease.EndAuto
 	drawn := lease.Draw(&p, 7)
 	if e := fencekit.Replay(drawn); e.Describe() != "a replayed schedule, as seed 7 generates it; "+trace.Program {
 		t.Errorf("as drawn: got %q", e.Describe())
 	}
 	turned := fencekit.Replay(drawn)
 	for _, c := range []struct {
-		lease, margin time.Duration
-		want          string
-	}{{3 * time.Second, time.Second, "as seed 7 generates it. It used margin 1s; " + trace.Program},
-		{time.Second, 0, "generated from seed 7 with other parameters. It used lease 1s; " + trace.Program}} {
-		turned.Params.Lease, turned.Params.Margin = c.lease, c.margin
+		gap, margin time.Duration
+		want        string
+	}{{p.Gap, time.Second, "as seed 7 generates it. It used margin 1s; " + trace.Program},
+		{time.Second, 0, "generated from seed 7 with other parameters. It used gap 1s; " + trace.Program}} {
+		turned.Params.Gap, turned.Params.Margin = c.gap, c.margin
 		if got, want := turned.Describe(), "a replayed schedule, "+c.want; got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}

@@ -81,7 +81,7 @@ func variants(t *testing.T, parts lease.Parts) (all []fencekit.Experiment) {
 		e := fencekit.New()
 		e.Trials, e.Postures = 12, lease.Postures()
 		e.Parts = func() lease.Parts { return parts }
-		for _, setting := range strings.Fields("margin=200ms horizon=60s " + settings) {
+		for _, setting := range strings.Fields("margin=200ms horizon=60s warm-up=0s sources=all " + settings) {
 			name, value, _ := strings.Cut(setting, "=")
 			if err := e.Set(name, value); err != nil {
 				t.Fatal(err)

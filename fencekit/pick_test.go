@@ -311,7 +311,7 @@ func TestPickRefuses(t *testing.T) {
 		{"one client", fencekit.Overlap, func(e *fencekit.Experiment) { e.Params.Clients = 1 },
 			"clients = 1, but this needs at least two"},
 		{"too short a run", fencekit.SameToken, func(e *fencekit.Experiment) {
-			e.Seed, e.Trials, e.Params.Horizon = 4, 3, time.Second
+			e.Seed, e.SeedIsFirst, e.Trials, e.Params.Horizon = 4, true, 3, time.Second
 		}, "no seed from 4 to 6 shows same-token"},
 		{"a broken engine", fencekit.Overlap, func(e *fencekit.Experiment) {
 			e.Parts = func() lease.Parts {

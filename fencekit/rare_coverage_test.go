@@ -83,7 +83,7 @@ var rareCases = []rareCase{
 		late(4*time.Second, 6.086e-11), late(6*time.Second, 1.121e-12)}},
 	// Destroyed work needs long work, a long pause and a long delay, and then a rival with short work. These rates come
 	// from conditional Monte Carlo in a separate model, with standard errors below 0.2 %.
-	{"short-rival", "lease=5s pause=lognormal(20ms,0.8)", 80_000,
+	{"short-rival", "lease=5s work=uniform(0.13,0.95) pause=lognormal(20ms,0.8) sources=all", 80_000,
 		[]exactRate{destroyed(lease.Unprotected, 7.10e-10), destroyed(lease.Check, 1.507e-10)}},
 	{"pareto", onePause + "pause=pareto(20ms,3.5)", 10_000,
 		[]exactRate{lateUnchecked(0.05 * math.Pow(0.02/7.97, 3.5))}},

@@ -173,7 +173,7 @@ func TestPreventedEventsNeverHappen(t *testing.T) {
 		{"rmw=true", "rmw=false"},
 		{"release=token", "release=owner+token", "release=uncompared"}, {"fence=writes", "fence=reads+writes"},
 		{"writes=1", "writes=3"}, {"clients=2", "clients=5"}, {"pause-p=0.3", "pause-p=0.9"},
-		{"wire=exp(5ms)", "wire=exp(2s)"}, {"early-release=true", "early-release=false"},
+		{"wire=exp(5ms)", "wire=exp(2s)"}, {"early-release=true", "early-release=false"}, {"sources=all"},
 	}
 	var happened [lease.NumCounters]bool
 	for range 200 {

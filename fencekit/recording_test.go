@@ -98,16 +98,16 @@ func TestCaptionsSayWhichRateOfPausesIsUsed(t *testing.T) {
 	recordings(t)
 	for _, c := range []struct{ set, want string }{
 		{"pause file(rated.csv)",
-			"used pause-rate 0.02, pause file(rated.csv,pause_ms). The rate of pauses is the recorded one; "},
+			"used pause-rate 0.02, pause file(rated.csv,pause_ms). The trials have pauses. The rate of pauses is the recorded one; "},
 		{"pause file(bare.csv)",
-			"used pause-p 0.29, pause file(bare.csv,pause_ms). The rate of pauses is the default one; "},
+			"used pause-p 0.29, pause file(bare.csv,pause_ms). The trials have pauses. The rate of pauses is the default one; "},
 		{"pause file(bare.csv) pause-rate 0.5",
-			"used pause-rate 0.5, pause file(bare.csv,pause_ms). The rate of pauses is the given one; "},
+			"used pause-rate 0.5, pause file(bare.csv,pause_ms). The trials have pauses. The rate of pauses is the given one; "},
 		{"pause file(rated.csv) pause-rate 0 pause-p 0.5",
-			"used pause-p 0.5, pause file(rated.csv,pause_ms). The rate of pauses is the given one; "},
+			"used pause-p 0.5, pause file(rated.csv,pause_ms). The trials have pauses. The rate of pauses is the given one; "},
 		{"pause mix(1:file(rated.csv))",
-			"used pause-p 0.29, pause mix(1:file(rated.csv,pause_ms)). The rate of pauses is the default one; "},
-		{"pause uniform(1s,2s)", "used pause uniform(1s,2s); fence"},
+			"used pause-p 0.29, pause mix(1:file(rated.csv,pause_ms)). The trials have pauses. The rate of pauses is the default one; "},
+		{"pause uniform(1s,2s)", "used pause uniform(1s,2s). The trials have pauses; fence"},
 	} {
 		e := fencekit.New()
 		for words := strings.Fields(c.set); len(words) > 0; words = words[2:] {

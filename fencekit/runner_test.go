@@ -82,7 +82,7 @@ func TestGridOfTrialsEqualsPlainRunners(t *testing.T) {
 		for _, one := range frame.Must(fencekit.Combinations(e, axes)) {
 			runner := one.Runner()
 			for k, posture := range one.Postures {
-				for seed := e.Seed; seed < e.Seed+uint64(e.Trials); seed++ {
+				for seed := e.FirstSeed(); seed < e.FirstSeed()+uint64(e.Trials); seed++ {
 					trials = append(trials, fencekit.Trial{Seed: seed, Posture: posture, Counts: runner.Trial(seed)[k]})
 					margins = append(margins, float64(one.Params.Margin.Milliseconds()))
 				}

@@ -27,7 +27,7 @@ func TestSightingsAreTheEventsThatAreCounted(t *testing.T) {
 			}
 			want := 0
 			for i := range e.Trials {
-				want += min(mostSightings, int(e.Runner().Trial(e.Seed + uint64(i))[0][c]))
+				want += min(mostSightings, int(e.Runner().Trial(e.FirstSeed() + uint64(i))[0][c]))
 			}
 			if len(all) != want {
 				t.Errorf("%s, %s: got %d events of %v, want %d", e.Describe(), e.Postures[0].Name, len(all), c, want)

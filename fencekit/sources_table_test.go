@@ -33,7 +33,7 @@ func TestParametersOfASourceAreIdleWithoutIt(t *testing.T) {
 func TestEveryFieldOfParamsIsAParameter(t *testing.T) {
 	fields := reflect.VisibleFields(reflect.TypeFor[lease.Params]())
 	fields = slices.DeleteFunc(fields, func(f reflect.StructField) bool {
-		return !f.IsExported() || f.Name == "End" // End says how runs are counted, and is an option
+		return !f.IsExported() || f.Name == "End" || f.Name == "Filed" // neither describes a run
 	})
 	if len(fields) != len(parameters) {
 		t.Errorf("lease.Params has %d fields, but parameters in parameters.go has %d", len(fields), len(parameters))

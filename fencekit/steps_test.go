@@ -20,7 +20,7 @@ func TestOnlyAClockThatFallsBehindEndangersALease(t *testing.T) {
 		f := frame.Must(fencekit.Compare(t.Context(), e))
 		return frame.Must(frame.Cell[int64](f, "unlocked_applied", 0)), frame.Must(frame.Cell[int64](f, "aborted", 0))
 	}
-	late, aborted := run("step", "0s", "pauses")
+	late, aborted := run("step", "0s", "pauses,steps")
 	for _, c := range [][4]string{{"step", "2s", "forward(2s)", "pauses,steps"}, {"drift", "-200000", "200000", "pauses,drift"}} {
 		if l, a := run(c[0], c[1], c[3]); l <= late || a >= aborted {
 			t.Errorf("%s %s: %d late and %d aborted, want more than %d and fewer than %d", c[0], c[1], l, a, late, aborted)

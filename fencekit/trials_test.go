@@ -143,7 +143,7 @@ func TestTopLeavesOutWhatNeverHappened(t *testing.T) {
 
 func TestTableRefusesSeedsItCannotHold(t *testing.T) {
 	e := fencekit.New()
-	e.Trials, e.Seed = 2, math.MaxInt64
+	e.Trials, e.Seed, e.SeedIsFirst = 2, math.MaxInt64, true
 	if _, err := fencekit.Trials(context.Background(), e); err == nil || !strings.Contains(err.Error(),
 		"seed = 9223372036854775807: seed + trials must not exceed") {
 		t.Errorf("error: got %v, want one that names the seed before anything runs", err)

@@ -1,6 +1,7 @@
 package fencekit
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -46,6 +47,9 @@ func parseVersus(text string, axes []Axis, combinations []Experiment) (baseline,
 			return baseline{}, notVaried("posture", value, postures)
 		}
 		return baseline{value: i, text: "posture " + value}, nil
+	}
+	if name == "seed" || name == seedAxis.Name {
+		return baseline{}, errors.New("seeds give independent trials, so they cannot be paired")
 	}
 	for _, axis := range axes {
 		a := axis.parameter()

@@ -45,7 +45,10 @@ type Report struct {
 // progress. Each table has its own trials and postures, and the model is always the built-in one: e.Parts is ignored.
 // Saved, the report is a folder with two pages, every table and every figure.
 func Experiment(ctx context.Context, e fencekit.Experiment) (*Report, error) {
-	options := claims.Options{Seed: e.Seed, Workers: e.Workers, Progress: e.Progress}
+	if err := fencekit.CheckFaults(&e); err != nil {
+		return nil, err
+	}
+	options := claims.Options{Seed: e.FirstSeed(), SeedIsFirst: true, Workers: e.Workers, Progress: e.Progress}
 	made, err := leasereport.Run(ctx, e.Params, leasereport.Options{Options: options})
 	if err != nil {
 		return nil, err

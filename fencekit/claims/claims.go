@@ -11,6 +11,7 @@ import (
 
 	"fence/data"
 	"fence/fencekit/lease"
+	"fence/fencekit/sweep"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
 	"fence/internal/usererr"
@@ -21,9 +22,11 @@ const pkg usererr.Op = "claims"
 // Options say which engine to check and how. The zero value checks every claim of the engine as it is, at the
 // published seeds.
 type Options struct {
-	// Seed is the first seed: the trials of every set-up have the seeds Seed, Seed + 1, … Check takes 0 for 1, and
+	// Seed selects the trials of every set-up; each seed gives independent ones. Check takes 0 for 1, and
 	// [Intervals] takes 0 for the seeds of the stored intervals, which no check at seed 1 has in common with them.
 	Seed uint64
+	// SeedIsFirst makes Seed the seed of the first trial.
+	SeedIsFirst bool
 	// Workers is the number of trials that run side by side; 0 means one a core. Results do not depend on it.
 	Workers int
 	// Blocks is the number of blocks of [Intervals]; 0 means 4,000. Check does not look at it.
@@ -38,6 +41,14 @@ type Options struct {
 	story func(l *trace.Log, at time.Duration) *trace.Story // tells a log; default [trace.ReadStoryUntil]
 
 	_ struct{} // forces field names in literals
+}
+
+// pinSeed replaces Seed by the seed of the first trial. It keeps 0, which selects a default.
+func (o *Options) pinSeed() {
+	if !o.SeedIsFirst && o.Seed != 0 {
+		o.Seed = sweep.FirstSeed(o.Seed, 0)
+	}
+	o.SeedIsFirst = true
 }
 
 func (o *Options) parts() lease.Parts {
@@ -104,6 +115,7 @@ func checkRows(ctx context.Context, o Options, rows []Row, intervals []Interval)
 	if err != nil {
 		return nil, err
 	}
+	o.pinSeed()
 	o.Seed = cmp.Or(o.Seed, 1)
 	if err := o.validate(uint64(slowClocksMost)); err != nil {
 		return nil, err

@@ -236,7 +236,8 @@ func TestCheckRefuses(t *testing.T) {
 		want string
 	}{
 		{"an unknown id", Options{Only: []string{"all.arived"}}, `claims: only "all.arived": there is no such claim`},
-		{"a seed too large", Options{Seed: math.MaxUint64 - 10}, "claims: seed = 18446744073709551605: seed + 30000 trials"},
+		{"a seed too large", Options{Seed: math.MaxUint64 - 10, SeedIsFirst: true},
+			"claims: seed = 18446744073709551605: seed + 30000 trials"},
 		{"negative workers", Options{Workers: -1}, "claims: workers = -1: must not be negative"},
 	}
 	for _, c := range cases {
@@ -251,7 +252,7 @@ func TestCheckRefuses(t *testing.T) {
 			t.Errorf("%d blocks: got %v, want an error", blocks, err)
 		}
 	}
-	if _, err := Intervals(t.Context(), Options{Seed: math.MaxUint64 - 1000}); err == nil {
+	if _, err := Intervals(t.Context(), Options{Seed: math.MaxUint64 - 1000, SeedIsFirst: true}); err == nil {
 		t.Error("intervals: a seed without room is taken")
 	}
 }

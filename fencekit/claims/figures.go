@@ -145,7 +145,7 @@ func (c *checker) typical() map[string]float64 {
 		return c.figuresTypical
 	}
 	c.figuresTypical = map[string]float64{}
-	o := Options{Seed: c.opt.Seed, Workers: c.opt.Workers, Blocks: fewBlocks, Parts: c.opt.Parts}
+	o := Options{Seed: c.opt.Seed, SeedIsFirst: true, Workers: c.opt.Workers, Blocks: fewBlocks, Parts: c.opt.Parts}
 	values, err := blockFigures(c.ctx, o)
 	if err != nil {
 		c.err = err

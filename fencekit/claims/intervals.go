@@ -30,12 +30,13 @@ const (
 )
 
 // Intervals computes the prediction interval of every sampled claim from blocks of the size of the published one.
-// Block b has the seeds Seed + 150 b and those that follow it, the same in every set-up, so that figures that compare
+// Block b has the trials from number 150 b on, the same in every set-up, so that figures that compare
 // two are paired. The result depends on seed and blocks alone. One number a block and figure is kept.
 //
 // It is an error if there are fewer than 1,999 blocks, which cannot leave 99.9 % between any two of them, if the seeds
 // leave no room, and if ctx is done before the end.
 func Intervals(ctx context.Context, o Options) ([]Interval, error) {
+	o.pinSeed()
 	o.Seed, o.Blocks = cmp.Or(o.Seed, intervalSeed), cmp.Or(o.Blocks, intervalBlocks)
 	if rank(o.Blocks) < 1 || o.Blocks > mostBlocks {
 		return nil, pkg.Errorf("intervals: blocks = %d: must be within [%d, %d]; "+

@@ -63,7 +63,7 @@ func ExampleLog() {
 
 func ExampleDraw() {
 	p := lease.Default()
-	p.Horizon = 10 * time.Second
+	p.Horizon, p.End = 10*time.Second, lease.EndCut
 	fmt.Print(lease.Draw(&p, 7))
 	// Output:
 	// schedule of seed 7: 3 clients, lease 3s, horizon 10s
@@ -85,7 +85,7 @@ func ExampleDial_Judge() {
 		fmt.Println(m, counts[i][lease.Aborted], "aborted of", counts[i][lease.Attempts])
 	}
 	// Output:
-	// 0s 3 aborted of 25
-	// 1s 8 aborted of 25
-	// 2.5s 23 aborted of 25
+	// 0s 4 aborted of 27
+	// 1s 10 aborted of 27
+	// 2.5s 25 aborted of 27
 }

@@ -203,9 +203,16 @@ func (g *generator) options(p *lease.Params) {
 	p.PauseP = []float64{0, 0.3, 0.9}[g.IntN(3)]
 }
 
+// cutDefault returns the default parameters with holds cut at the horizon. The cases that finish holds say so.
+func cutDefault() lease.Params {
+	p := lease.Default()
+	p.End = lease.EndAuto
+	return p
+}
+
 // ties draws all from a few milliseconds, and many of nothing.
 func (g *generator) ties() lease.Params {
-	p := lease.Default()
+	p := cutDefault()
 	g.options(&p)
 	p.Clients = g.between(1, 8)
 	p.Lease = g.of(1, 2, 3, 5, 8, 13, 40)
@@ -247,7 +254,7 @@ func (g *generator) storm() lease.Params {
 
 // spread is drawn from continuous distributions.
 func (g *generator) spread() lease.Params {
-	p := lease.Default()
+	p := cutDefault()
 	g.options(&p)
 	p.Clients = g.between(2, 8)
 	p.Lease = g.of(50, 120, 333, 500)
@@ -283,7 +290,7 @@ func (g *generator) longLease() lease.Params {
 
 // published is the published experiment, with options.
 func (g *generator) published() lease.Params {
-	p := lease.Default()
+	p := cutDefault()
 	g.options(&p)
 	p.PauseP = 0.29
 	p.Margin = g.of(0, 0, 500, 1500)

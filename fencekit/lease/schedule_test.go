@@ -34,8 +34,9 @@ func TestDrawIsOfItsSeed(t *testing.T) {
 // A source switched off disturbs no draw of another.
 func TestSourcesAreIndependent(t *testing.T) {
 	all := Default()
+	all.End = EndCut // otherwise the faults decide how much is drawn
 	for _, off := range []Sources{Pauses, Steps, Delay} {
-		p := Default()
+		p := all
 		p.Sources &^= off
 		for seed := range uint64(50) {
 			a, b := Draw(&all, seed), Draw(&p, seed)
@@ -62,7 +63,9 @@ func TestSourcesAreIndependent(t *testing.T) {
 
 // Another client changes nothing that is drawn for those there.
 func TestClientsAreIndependent(t *testing.T) {
-	three, four := Default(), Default()
+	three := Default()
+	three.End = EndCut // otherwise the clients decide how much is drawn
+	four := three
 	four.Clients = 4
 	for seed := range uint64(50) {
 		if a, b := Draw(&three, seed), Draw(&four, seed); !reflect.DeepEqual(a.Clients, b.Clients[:3]) {

@@ -114,7 +114,7 @@ func sampled(t *testing.T, p *Params) *Timeline {
 
 func TestEveryParameterIsStored(t *testing.T) {
 	for _, field := range reflect.VisibleFields(reflect.TypeFor[Params]()) {
-		if !field.IsExported() {
+		if !field.IsExported() || field.Name == "Filed" {
 			continue
 		}
 		var want, got Params
@@ -139,6 +139,7 @@ func TestEveryParameterIsStored(t *testing.T) {
 		if err == nil {
 			err = json.Unmarshal(b, &got)
 		}
+		got.Filed = nil
 		if err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("Params.%s is lost in JSON (%v); add it to paramsJSON, stored and params in params_json.go",
 				field.Name, err)

@@ -98,6 +98,7 @@ func TestGoldenLogs(t *testing.T) {
 		}, 0x74d4cd3fce1e2de9},
 	} {
 		p := Default()
+		p.End, p.Work = EndAuto, dist.Must(dist.Parse(WorkShare)) // as in the headers of these logs
 		c.change(&p)
 		hash := fnv.New64a()
 		for seed := range uint64(20) {

@@ -12,6 +12,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/internal/userparams"
+	"fence/fencekit/sweep"
 	"fence/internal/expr"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -24,6 +25,9 @@ func (f *Family) planned(o *CostOptions) ([]cost, error) {
 		return nil, pkg.Errorf("%s: runs = %d: must be 1 or more", f.Name, o.Runs)
 	}
 	o.Seed = cmp.Or(o.Seed, 1)
+	if !o.SeedIsFirst {
+		o.Seed, o.SeedIsFirst = sweep.FirstSeed(o.Seed, o.Runs), true
+	}
 	if most := math.MaxInt64 - uint64(o.Runs); o.Seed > most { // the column seed is signed
 		return nil, pkg.Errorf("%s: seed = %d: must be at most %d", f.Name, o.Seed, most)
 	}

@@ -61,12 +61,11 @@ func TestSelectAddsSettingsThatAreNotVaried(t *testing.T) {
 
 func TestCaptionsNameAVariedParameterWithoutEffect(t *testing.T) {
 	var s Table
-	warning := logged(func() { s = Sweep("drift=0,300000", "trials=2") })
-	wantAll(t, "the warning", warning, "as in sources=")
+	warning := logged(func() { s = Sweep("drift=0,300000", "pause=5s", "postures=fencing", "trials=2") })
+	wantAll(t, "the warning", warning, "add a posture")
 	wantAll(t, "the table", unwrapped(s.String()), "Drift has no effect")
-	wantAll(t, "the figure", s.Plot("drift", "abort_pct").Figure().Text(), "Drift has no effect", "positive is fast")
-	_, remedy, _ := strings.Cut(strings.TrimSpace(warning), "as in ")
-	wantWithout(t, Sweep("drift=0,300000", "trials=2", remedy).String(), "no effect")
+	wantAll(t, "the figure", s.Plot("drift", "refused").Figure().Text(), "Drift has no effect", "positive is fast")
+	wantWithout(t, Sweep("drift=0,300000", "pause=5s", "trials=2").String(), "no effect")
 }
 
 func TestSaveWarnsOfOmittedLabels(t *testing.T) {
@@ -105,8 +104,8 @@ func TestCaptionsExplainSpecialZeros(t *testing.T) {
 
 func TestAShortCaptionSaysThatWorkGrowsWithTheLease(t *testing.T) {
 	const remark = "grows with the lease"
-	wantAll(t, "the table", unwrapped(Sweep("lease=3s,10s", "trials=2").String()), remark)
-	wantWithout(t, Sweep("lease=3s,10s", "work=1s", "trials=2").String(), remark)
+	wantAll(t, "the table", unwrapped(Sweep("lease=3s,10s", "work=0.5", "trials=2").String()), remark)
+	wantWithout(t, Sweep("lease=3s,10s", "trials=2").String(), remark)
 	wantWithout(t, Sweep("margin=0s,1s", "trials=2").String(), remark)
 }
 
@@ -152,6 +151,6 @@ func TestACaveatOfOneJoinedSweepDoesNotCoverTheOther(t *testing.T) {
 	runs := func(words ...string) Table {
 		return SweepFamily(&locks.Family, append(words, "algorithm=kubernetes", "lead=1m", "rows=runs", "runs=3")...)
 	}
-	joined := Concat("site=a,a", runs("lease=10s", "deadline=9s"), runs("seed=4"))
+	joined := Concat("site=a,a", runs("lease=10s", "deadline=9s"), runs("seed=first:4"))
 	wantAll(t, "the table", unwrapped(joined.String()), "these timings (3 of 6 rows)")
 }

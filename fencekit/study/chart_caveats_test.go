@@ -1,6 +1,7 @@
 package study
 
 import (
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -31,7 +32,7 @@ func TestEveryKindOfCaveatReachesTheGeneralCharts(t *testing.T) {
 		phrase, by, y string
 		table         Table
 	}{
-		{"work grows with the lease", "lease_ms", damage, sweep(margins, "lease=3s,10s")},
+		{"can overrun the lease", "lease_ms", damage, sweep(margins, "lease=2s,10s")},
 		{"not counted", "clients", "abort_pct", sweep(margins, clients, "end=cut")},
 		{"steps back (margin 6", "clients", "abort_pct", sweep("margin=1s,6s", clients)},
 		{"far into their tails", "clients", "abort_pct", sweep(margins, clients, "sampling=rare")},
@@ -55,7 +56,7 @@ func TestEveryKindOfCaveatReachesTheGeneralCharts(t *testing.T) {
 func TestCaveatsOfTheLibraryReachItsCharts(t *testing.T) {
 	e, ctx := fencekit.New(), t.Context()
 	e.Trials, e.Params.End = 20, lease.EndCut
-	if err := e.Set("step-every", "1h"); err != nil {
+	if err := errors.Join(e.Set("sources", "all"), e.Set("step-every", "1h")); err != nil {
 		t.Fatal(err)
 	}
 	margins := frame.Must(fencekit.CompareMargins(ctx, e, fencekit.DefaultMargins()))

@@ -17,6 +17,6 @@ func Example() {
 	fmt.Println(strings.Join(first, ".\n"))
 	// Output:
 	// Aborted (%) (upper panel) and work destroyed per trial (lower panel) against safety margin δ, by lease.
-	// Each setting has 50 trials with an expiry check.
+	// Each setting has 50 trials with pauses, clock steps and network delay, and with an expiry check.
 	// Bands are the 95 % intervals
 }

@@ -29,7 +29,7 @@ func TestAScheduleThatRunsOutIsExtended(t *testing.T) {
 		a.Think, a.Work, a.Pauses = 0, 100*time.Millisecond, nil
 	}))
 	for _, set := range [][]string{{}, {"clients=1"}, {"early-release=true", "writes=3", "failover=lossy"}} {
-		words := append([]string{"margin=0s,2.95s", "trials=3", "horizon=40s", "end=cut"}, set...)
+		words := append([]string{"margin=0s,2.95s", "trials=3", "horizon=40s", "end=cut", "sources=all"}, set...)
 		wantCells(t, set, eager.Sweep(words...), Sweep(append(words, "think=0s", "work=100ms", "pause-p=0")...))
 	}
 }

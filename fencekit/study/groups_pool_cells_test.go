@@ -22,7 +22,7 @@ import (
 // inParts returns some sweeps of a family with consecutive seeds, in one table.
 func inParts(f *protocol.Family, count, runs int, words string) Table {
 	return Concat("", sliceutil.Map(sliceutil.UpTo(count), func(i int) Table {
-		return SweepFamily(f, strings.Fields(fmt.Sprintf("%s runs=%d seed=%d", words, runs, 1+i*runs))...)
+		return SweepFamily(f, strings.Fields(fmt.Sprintf("%s runs=%d seed=first:%d", words, runs, 1+i*runs))...)
 	})...)
 }
 
@@ -79,7 +79,7 @@ func TestPooledRareTrialsLowerTheLimitOfAnUnseenEvent(t *testing.T) {
 	const column = "work_destroyed_per_write"
 	sweep := func(trials, seed int) Table {
 		return sweepWith(fmt.Sprintf("postures=check margin=2500ms pause=lognormal(20ms,1) sources=pauses "+
-			"sampling=rare trials=%d seed=%d", trials, seed))
+			"sampling=rare trials=%d seed=first:%d", trials, seed))
 	}
 	all := Concat("", sliceutil.Map(sliceutil.UpTo(8), func(i int) Table { return sweep(2048, 1+2048*i) })...)
 	got := rareresult.LimitsOf(all.GroupBy("posture").Mean(column).f, column, 0)
@@ -133,7 +133,7 @@ func TestReleasedPartsStillPool(t *testing.T) {
 
 func TestAStrayPartIsNamed(t *testing.T) {
 	part := func(seed int, words string) Table {
-		return sweepWith(fmt.Sprintf("margin=0s,1s postures=check trials=50 seed=%d %s", seed, words))
+		return sweepWith(fmt.Sprintf("margin=0s,1s postures=check trials=50 seed=first:%d %s", seed, words))
 	}
 	const stray = "pause=exp(2s)"
 	saved := Read(filepath.Join(releasedFolder, "0.9.0", "parts", "rare-part1.csv"))

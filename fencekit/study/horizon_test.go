@@ -86,7 +86,7 @@ func TestACachedSweepKeepsItsNoteAndWarnings(t *testing.T) {
 	t.Setenv(sweepcache.Env, t.TempDir())
 	for range 2 {
 		var table Table
-		got := logged(func() { table = Sweep("lease=5s,10s", "step-every=1h", "trials=200", "end=cut") })
+		got := logged(func() { table = Sweep("lease=5s,10s", "step-every=1h", "sources=all", "trials=200", "end=cut") })
 		if strings.Count(got, "warning: the warm-up") != 1 {
 			t.Errorf("the warnings are %q", got)
 		}

@@ -21,7 +21,7 @@ func TestLanesShowTheRunThatARowCounted(t *testing.T) {
 	testenv.Slow(t)
 	ownCache(t)
 	words := []string{"pause=2s,4s", "margin=1s,0s", "think=exp(2s),exp(5s)", "early-release=true,false", "writes=2",
-		"horizon=30s", "seed=5", "trials=2", "rows=trials"}
+		"horizon=30s", "warm-up=10s", "seed=5", "trials=2", "rows=trials"}
 	Sweep(words...)
 	cached := Sweep(words...)
 	decoded := throughGob(t, cached.Where("margin", "0s"))

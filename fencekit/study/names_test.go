@@ -97,8 +97,15 @@ func TestEveryParameterCanBeNamedInEveryWay(t *testing.T) {
 			}
 		}
 		sweep := []string{a.Name + "=" + first + "," + second, "trials=2", "postures=check"}
-		if a.Name == "fence" {
+		switch a.Name {
+		case "fence":
 			sweep = append(sweep, "rmw=true")
+		case "wire-off":
+			sweep = append(sweep, "sources=pauses")
+		case "step", "step-every", "drift":
+			sweep = append(sweep, "sources=pauses+steps+drift")
+		case "failover-every", "failover-loses":
+			sweep = append(sweep, "failover=lossy", "warm-up=0s")
 		}
 		var table Table
 		logged(func() { table = Sweep(sweep...) })
@@ -137,6 +144,9 @@ func TestEveryKnobCanBeNamedInEveryWay(t *testing.T) {
 			}
 			for _, name := range names {
 				algorithm, value := validValue(f, k, name)
+				if k.Fault { // alone it would be refused
+					continue
+				}
 				if value == "" { // its values are words that cannot be guessed, so its column has no unit
 					checkSpellings(t, textTable(name), name, "b", "x")
 					continue

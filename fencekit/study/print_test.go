@@ -127,7 +127,7 @@ func TestTheCaptionOfARaceNamesTheWritesInBold(t *testing.T) {
 }
 
 func TestRacePrefersWritesThatAreApart(t *testing.T) {
-	table := Sweep("seed=38001", "trials=200", "lease=10s", "work=uniform(400ms,2s)", "postures=unprotected,fencing")
+	table := Sweep("seed=first:38001", "trials=200", "lease=10s", "work=uniform(400ms,2s)", "postures=unprotected,fencing")
 	rows := table.raceRows()
 	found := clearestRace(rows, lease.BothHeld)
 	var times []time.Duration

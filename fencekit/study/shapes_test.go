@@ -70,7 +70,7 @@ func TestConcatRefusesWrongArguments(t *testing.T) {
 func TestAnExtendedSweepAgreesWithOneSweep(t *testing.T) {
 	const rate = "unlocked_applied_per_trial"
 	sweep := func(trials, seed int) Table {
-		return Sweep("lease=3s,5s", "postures=check", fmt.Sprint("trials=", trials), fmt.Sprint("seed=", seed))
+		return Sweep("lease=3s,5s", "postures=check", fmt.Sprint("trials=", trials), fmt.Sprint("seed=first:", seed))
 	}
 	whole := sweep(1000, 1)
 	for _, first := range []int{50, 500} {
@@ -109,19 +109,19 @@ func TestAnExtendedSweepAgreesWithOneSweep(t *testing.T) {
 func TestPoolingWarnsOfWhatItCannotDo(t *testing.T) {
 	const rate = "unlocked_applied_per_trial"
 	first := Sweep("postures=check", "trials=100")
-	again := Concat("", first, Sweep("postures=check", "trials=100", "seed=2")).GroupBy("posture").Mean(rate)
+	again := Concat("", first, Sweep("postures=check", "trials=100", "seed=first:2")).GroupBy("posture").Mean(rate)
 	wantAll(t, "shared seeds", oneLine(again), "share seeds")
 	if got, own := floats(again, rate+"_high")[0], floats(first, rate+"_high")[0]; got < 0.95*own {
 		t.Errorf("repeated trials lower the upper limit from %v to %v", own, got)
 	}
-	other := Sweep("postures=check", "trials=200", "seed=101", "lease=9s")
+	other := Sweep("postures=check", "trials=200", "seed=first:101", "lease=9s")
 	mixed := From(frame.Must(frame.Concat(first.f, other.f))).GroupBy("posture").Mean(rate)
 	wantAll(t, "other settings", oneLine(mixed), "count equally", "differ in lease")
 }
 
 func TestPoolingCountsDistinctSeeds(t *testing.T) {
 	pool := func(tables ...Table) Table { return Concat("", tables...).GroupBy("posture").Mean("abort_pct") }
-	from := func(seed int) Table { return Sweep("postures=check", "trials=100", fmt.Sprint("seed=", seed)) }
+	from := func(seed int) Table { return Sweep("postures=check", "trials=100", fmt.Sprint("seed=first:", seed)) }
 	apart := pool(from(1), from(501))
 	wantAll(t, "a repeated part", oneLine(pool(apart, from(551))), "250 trials", "share seeds")
 	wantNone(t, "a part in the gap", oneLine(pool(apart, from(101))), "share seeds")
@@ -133,11 +133,11 @@ func TestPoolingCountsDistinctSeeds(t *testing.T) {
 		return SweepFamily(&election.Family, append(args, "algorithm=ring", "loss=0.2")...)
 	}
 	violated := func(t Table) []frame.Note { return t.GroupBy("algorithm").Mean("messages").notes(evidence.Violated) }
-	got, want := violated(Concat("", lossy("runs=4"), lossy("runs=36", "seed=5"))), violated(lossy("runs=40"))
+	got, want := violated(Concat("", lossy("runs=4"), lossy("runs=36", "seed=first:5"))), violated(lossy("runs=40"))
 	if len(got) != 1 || math.Abs(got[0].Value-want[0].Value) > 1e-6 {
 		t.Errorf("the violations are %v, want %v", got, want)
 	}
-	both := Concat("", runs("runs=4"), runs("runs=5", "seed=5"))
+	both := Concat("", runs("runs=4"), runs("runs=5", "seed=first:5"))
 	wantAll(t, "single runs", oneLine(both.GroupBy("algorithm").Mean("messages")), "9 runs")
 }
 
@@ -151,15 +151,15 @@ func TestOnlyPartsOfOneExperimentArePooled(t *testing.T) {
 	if err := os.WriteFile("short.csv", []byte("pause_ms\n9000\n8000\n"), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	changed := Concat("", before, recorded("seed=21")).GroupBy("posture").Mean(rate)
+	changed := Concat("", before, recorded("seed=first:21")).GroupBy("posture").Mean(rate)
 	wantAll(t, "a changed file", oneLine(changed), "differ in the contents of short.csv", "count equally")
 
 	sweep := func(seed string) Table { return Sweep("margin=0s,1s", "trials=20", seed) }
 	only := func(t Table, posture string) Table { return t.Where("posture", posture).GroupBy("margin").Mean(rate) }
-	postures := Concat("", only(sweep("seed=1"), "check"), only(sweep("seed=21"), "fencing"))
+	postures := Concat("", only(sweep("seed=1"), "check"), only(sweep("seed=first:21"), "fencing"))
 	wantNone(t, "other postures", oneLine(postures.GroupBy("margin").Mean(rate)), "40 trials")
 	found := func(seed string) Table { return sweep(seed).Least("margin", rate+">=30") }
-	searches := Concat("", found("seed=1"), found("seed=21"))
+	searches := Concat("", found("seed=1"), found("seed=first:21"))
 	wantNone(t, "searches", oneLine(searches.GroupBy("posture").Mean("margin")), "40 trials")
 }
 
@@ -172,7 +172,7 @@ func TestAMeanOverEventsIsWeightedByThem(t *testing.T) {
 	whole := floats(leader("runs=40"), "takeover_s")[0]
 	for _, first := range []int{1, 2, 15} {
 		parts := Concat("", leader(fmt.Sprint("runs=", first)),
-			leader(fmt.Sprint("runs=", 40-first), fmt.Sprint("seed=", first+1)))
+			leader(fmt.Sprint("runs=", 40-first), fmt.Sprint("seed=first:", first+1)))
 		got := floats(parts.GroupBy("algorithm").Mean("takeover_s"), "takeover_s")[0]
 		if !(math.Abs(got-whole) < 1e-6) {
 			t.Errorf("%d runs first: got %v, want %v", first, got, whole)
@@ -231,7 +231,7 @@ func TestParametersListsTheSettingsThatWereUsed(t *testing.T) {
 		}
 		return all
 	}
-	table := Sweep("lease=3s,5s,10s", "sources=pauses", "trials=20", "seed=7").Where("lease", "3s", "10s")
+	table := Sweep("lease=3s,5s,10s", "sources=pauses", "trials=20", "seed=first:7").Where("lease", "3s", "10s")
 	presets := SweepFamily(&locks.Family, "algorithm=etcd,patroni", "lead=20m", "runs=1", "n=2")
 	both := Concat("design=short,long", Sweep("trials=5"), Sweep("trials=6", "lease=9s"))
 	t.Chdir(t.TempDir())

@@ -12,6 +12,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/lease"
 	"fence/fencekit/nb"
 	"fence/internal/experiment/sweepspec"
 	"fence/internal/notebook/sweepcache"
@@ -44,6 +45,11 @@ func steadySettings(t testing.TB) (all []steadySetting) {
 		if record[0] != previous {
 			previous = record[0]
 			words, trials, _ := strings.Cut(record[0], "trials=")
+			for name, value := range map[string]string{"work=": lease.WorkShare, "sources=": "all"} { // as in the oracle
+				if !strings.Contains(words, name) {
+					words += " " + name + value
+				}
+			}
 			all = append(all, steadySetting{words: strings.Fields(words), trials: nb.Must(strconv.Atoi(trials))})
 		}
 		last := &all[len(all)-1]

@@ -36,7 +36,7 @@ func TestStoresThatRestateABuiltInRuleEqualIt(t *testing.T) {
 		if !slices.Contains(set, "fence=reads+writes") { // strict ignores the writer's own read
 			own, builtIn = own+",above", builtIn+",strict"
 		}
-		words := append([]string{"margin=1s,0s", "trials=25", "rows=trials"}, set...)
+		words := append([]string{"margin=1s,0s", "trials=25", "rows=trials", "warm-up=30s"}, set...)
 		for _, more := range [][]Option{{wary}, {wary, destroyed, noFaults}} {
 			got := With(append(more, anyToken, notBelow, onlyAbove)...).Sweep(append(words, own)...)
 			wantCells(t, set, got, With(more...).Sweep(append(words, builtIn)...), "posture")
@@ -51,8 +51,8 @@ func TestAStoreThatReadsTheStampEqualsValidated(t *testing.T) {
 		equal bool
 	}{
 		{[]string{"sources=pauses+steps+drift", "drift=-90000", "step-every=exp(2s)"}, true},
-		{[]string{"failover=consensus", "failover-every=exp(5s)", "writes=3", "wire=exp(2s)", "rmw=true"}, true},
-		{[]string{"failover=lossy", "failover-every=exp(5s)"}, false},
+		{[]string{"failover=consensus", "writes=3", "wire=exp(2s)", "sources=all", "rmw=true"}, true},
+		{[]string{"failover=lossy", "failover-every=exp(5s)", "warm-up=0s"}, false},
 		{[]string{"release=uncompared"}, false},
 	} {
 		got := With(beforeEnd).Sweep(append(c.set, "postures=before-end", "trials=40", "rows=trials")...)

@@ -14,10 +14,10 @@ func ExampleSweep() {
 	fmt.Print(frame.Must(t.Frame().Select("lease_ms", "margin_ms", "aborted")).WithCaption(""))
 	// Output:
 	// lease_ms  margin_ms  aborted
-	//     3000          0       48
-	//     3000       1000      100
-	//     5000          0       17
-	//     5000       1000       28
+	//     3000          0       49
+	//     3000       1000      106
+	//     5000          0       19
+	//     5000       1000       30
 }
 
 func ExampleSweepFamily() {

@@ -4,7 +4,7 @@ import "testing"
 
 func TestAFigureHasTheCaveatsOfWhatItShows(t *testing.T) {
 	curve := func(lease string) Figure { return Sweep(lease, "margin=0s,1s", "trials=5").Plot("margin", "abort_pct") }
-	short, long := curve("lease=3s"), curve("lease=5s")
+	short, long := curve("lease=3s"), curve("lease=2s")
 	bars := Sweep("margin=0s,4s", "work=1s", "trials=5").Bars("posture", "abort_pct").Slider("margin")
 	for name, c := range map[string]struct {
 		figure Figure

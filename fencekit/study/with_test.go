@@ -25,9 +25,9 @@ var (
 // settings turn on the features of the model, alone and together. The last has ties at most instants.
 var settings = [][]string{
 	{},
-	{"writes=3", "wire=uniform(5ms,4s)"},
+	{"writes=3", "wire=uniform(5ms,4s)", "sources=all"},
 	{"early-release=true"},
-	{"early-release=true", "writes=4", "wire=uniform(5ms,4s)", "release=uncompared"},
+	{"early-release=true", "writes=4", "wire=uniform(5ms,4s)", "sources=all", "release=uncompared"},
 	{"sources=pauses+steps+drift", "drift=-90000", "step-every=exp(2s)", "pause-rate=1", "pause=exp(1s)"},
 	{"failover=lossy", "failover-every=exp(5s)", "writes=2", "rmw=true", "fence=reads+writes", "clients=6"},
 	{"failover=lossy", "early-release=true", "writes=2", "rmw=true", "fence=reads+writes", "clock=monotonic"},
@@ -97,7 +97,7 @@ func TestOwnFunctionsGiveTheSameOnAnyNumberOfCores(t *testing.T) {
 	for _, cores := range []int{1, 5} {
 		runtime.GOMAXPROCS(cores)
 		got := exactly(chancy.Sweep("margin=0s,1s", "postures=check,chancy+fencing", "horizon=30s", "trials=3000",
-			"versus=margin:0s", "precision=abort_pct:3%"))
+			"warm-up=10s", "versus=margin:0s", "precision=abort_pct:3%"))
 		if want != "" && got != want {
 			t.Errorf("%d cores give another table than one", cores)
 		}

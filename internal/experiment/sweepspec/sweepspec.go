@@ -16,6 +16,10 @@ import (
 
 // Axis reads the values of a parameter: a list, whose items may be ranges.
 func Axis(name, list string) (fencekit.Axis, error) {
+	if name == "seed" {
+		seeds, err := seedsIn(list)
+		return fencekit.Axis{Name: name, Values: seeds}, err
+	}
 	values, err := each(list, func(item string) ([]string, error) { return Like(name, name, item) })
 	return fencekit.Axis{Name: name, Values: values}, err
 }

@@ -63,7 +63,7 @@ func noFile(string) (io.ReadCloser, error) { return nil, os.ErrNotExist }
 func TestRemarks(t *testing.T) {
 	for words, want := range map[string]string{
 		"lease=3s,5s":              "",
-		"drift=100,200":            "drift has no effect",
+		"pause=0s pause-p=0.1,0.2": "pause-p has no effect",
 		"pause-p=0.5 pause-rate=1": "pause-p has no effect",
 	} {
 		g, err := ReadGrid(strings.Fields(words), noFile)

@@ -187,6 +187,11 @@ func (t table) gridAnswer(least, most int, axes []string) (answer, detail string
 	}
 	worst := sentence("with %s, %s %s", t.posture(most).Phrase, t.damage.happens(), views.Often(t.count(most)))
 	answer = fitting(worst+" in the worst row.", worst+" at worst.")
+	settings := slices.DeleteFunc(slices.Clone(axes), func(axis string) bool { return axis == "replicate" })
+	if t.setting(settings, most) == t.setting(settings, least) {
+		return answer, sentence("with another seed, the count is %s. Only chance makes them differ.",
+			t.Plain(t.damage.column, least))
+	}
 	detail = sentence("the damage is greatest with %s. With %s, the count falls to %s.", t.setting(axes, most),
 		t.setting(axes, least), t.Plain(t.damage.column, least))
 	if aborted := t.Number("abort_pct", least); aborted > 0 {

@@ -9,7 +9,7 @@ import (
 func TestCurveOfAGridHasIntervalsAndATrend(t *testing.T) {
 	const grid = "grid --postures unprotected --heat work_destroyed --vary lease="
 	CheckPictures(t, map[string][]string{
-		grid + "10s,3s,5s --trials 150 --end cut": {"a fall from 586 to 207",
+		grid + "10s,3s,5s --trials 150 --end cut --work 'uniform(0.13,0.95)'": {"a fall from 586 to 207",
 			"95 % intervals", "“Lease” in seconds"},
 		grid + "3s,3100ms --trials 20": {
 			"Work destroyed by lease with no protection\n",

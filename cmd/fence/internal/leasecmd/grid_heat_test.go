@@ -54,7 +54,7 @@ func TestAGridIsDrawn(t *testing.T) {
 	} {
 		r := Fence(Words(c.args)...)
 		for _, want := range c.want {
-			if r.Code != cli.ExitFine || !strings.Contains(r.Out, want) {
+			if r.Code != cli.ExitFine || !strings.Contains(r.Out+Unwrapped(r.Out), want) {
 				t.Errorf("%s: got exit code %d and\n%s%s\nwant it to hold %q", c.args, r.Code, r.Errors, r.Out, want)
 			}
 		}

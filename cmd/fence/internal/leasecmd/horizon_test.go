@@ -13,7 +13,7 @@ import (
 // withLongPauses runs a command with pauses that are longer than the horizon.
 func withLongPauses(t *testing.T, args ...string) Result {
 	t.Helper()
-	r := Fence(append(args, "--lease", "10s", "--pause", "3m")...)
+	r := Fence(append(args, "--lease", "10s", "--work", "uniform(1.3s,9.5s)", "--pause", "3m")...)
 	if r.Code != 0 {
 		t.Fatalf("%v: exit code %d: %s", args, r.Code, r.Errors)
 	}
@@ -66,7 +66,7 @@ func TestAWrittenScheduleReplaysItsFinishedRun(t *testing.T) {
 }
 
 func TestOrdinaryRunsHaveNoCaveat(t *testing.T) {
-	for _, flag := range []string{"", "--lease 3001ms", "--lease 10s", "--lease 30s", "--clients 10", "--margin 1s",
+	for _, flag := range []string{"", "--lease 3001ms", "--lease 10s", "--lease 15s", "--clients 10", "--margin 1s",
 		"--work 1s", "--writes 3", "--pause exp(2s)", "--pause-p 0.05", "--think exp(1s)", "--wire exp(100ms)",
 		"--clock monotonic", "--rmw", "--failover lossy", "--early-release", "--horizon 10m"} {
 		if r := Fence(Words("compare -f csv " + flag)...); r.Code != 0 || r.Errors != "" {
@@ -86,7 +86,7 @@ func TestTheRuleSurvivesAParameterFile(t *testing.T) {
 }
 
 func TestRunsThatShowNothingSaySo(t *testing.T) {
-	args := Words("compare --pause 720h --lease 10s --work 2s --pause-p 0.1 --sources pauses --trials 20")
+	args := Words("compare --pause 720h --lease 10s --work 2s --pause-p 0.1 --warm-up 0s --trials 20")
 	const want = "These trials cannot show how often work is destroyed"
 	if r := Fence(args...); !strings.HasPrefix(r.Out, want) || strings.Contains(r.Out, "--sampling") {
 		t.Errorf("got\n%s", r.Out)

@@ -88,6 +88,9 @@ func (s *seeker) asked(m *model) (err error) {
 		return fmt.Errorf("within = %d: must be within [1, %d]", s.within, mostWithin)
 	}
 	s.sought, err = fencekit.ParsePhenomenon(s.name)
+	if s.sought == fencekit.SameToken { // the search turns failovers on
+		m.sets = append(m.sets, "failover")
+	}
 	return ofFlag("pick", s.name, err)
 }
 

@@ -34,7 +34,7 @@ func TestTheChosenMarginIsMeasured(t *testing.T) {
 	testenv.Slow(t)
 	for _, args := range []string{
 		"--margins 0s,1s --chosen 500ms", "--margins 1s,2s --chosen 0s", "--margins 0s,1s --chosen 2s",
-		"--margins 0s..2s/500ms --chosen 1s", "--lease 30s --chosen 12s", "--lease 30s --chosen 1s",
+		"--margins 0s..2s/500ms --chosen 1s", "--lease 15s --chosen 7s", "--lease 15s --chosen 1s",
 	} {
 		r := Fence(Words("margin --trials 3 -f svg " + args)...)
 		if r.Code != cli.ExitFine || r.Errors != "" || strings.Contains(r.Out, "not measured") ||

@@ -32,12 +32,12 @@ func TestPlainWords(t *testing.T) {
 }
 
 func TestWorkThatIsAShareOfTheLeaseIsSaid(t *testing.T) {
-	const share = "work takes "
-	Says(t, "compare --trials 2 --lease 10s", share+"1.3s to 9.5s with a lease of 10s")
-	Says(t, "margin --trials 2 --lease 10s --margins 0s", share+"1.3s to 9.5s with a lease of 10s")
-	Says(t, "grid --trials 2 --vary lease=2s,3s --postures check",
+	const share, work = "work takes ", " --work 'uniform(0.13,0.95)'"
+	Says(t, "compare --trials 2 --lease 10s"+work, share+"1.3s to 9.5s with a lease of 10s")
+	Says(t, "margin --trials 2 --lease 10s --margins 0s"+work, share+"1.3s to 9.5s with a lease of 10s")
+	Says(t, "grid --trials 2 --vary lease=2s,3s --postures check"+work,
 		share+"260ms to 1.9s with a lease of 2s and 390ms to 2.85s with a lease of 3s")
-	for _, args := range []string{"compare --trials 2", "compare --trials 2 --lease 10s --work 'uniform(0.4s,2.85s)'",
+	for _, args := range []string{"compare --trials 2", "compare --trials 2 --lease 10s",
 		"grid --trials 2 --vary lease=2s,3s --work 'uniform(0.4s,1s)'", "grid --trials 2 --vary margin=0s,1s"} {
 		if r := Says(t, args); strings.Contains(r.Out, "work takes") {
 			t.Errorf("%s: got\n%s", args, r.Out)
@@ -58,8 +58,10 @@ func TestPosturesThatAMarginLeavesOutAreSaid(t *testing.T) {
 
 func TestParameterFilesAsJSON(t *testing.T) {
 	t.Chdir(t.TempDir())
-	MustRun(t, "compare", "--print-params", "--lease", "5s", "--rmw", "--failover-loses", "2-5", "-o", "p.json")
-	MustRun(t, "compare", "--print-params", "--lease", "5s", "--rmw", "--failover-loses", "2-5", "-o", "p.yaml")
+	MustRun(t, "compare", "--print-params", "--lease", "5s", "--rmw", "--failover", "lossy", "--failover-loses", "2-5",
+		"-o", "p.json")
+	MustRun(t, "compare", "--print-params", "--lease", "5s", "--rmw", "--failover", "lossy", "--failover-loses", "2-5",
+		"-o", "p.yaml")
 	written := Files(t)["p.json"]
 	for _, want := range []string{"\n  \"lease\": \"5s\",", "\n  \"rmw\": true,", "\n  \"clients\": 3,",
 		"\n  \"failover-loses\": \"2-5\","} {
@@ -142,7 +144,7 @@ func TestWhichColumnOfARecordingIsSaid(t *testing.T) {
 	const two = "fence: two.csv has several columns that may hold durations: pause_ms is used, not gc_ms; " +
 		"to use the other, write file(two.csv,gc_ms)"
 	for args, want := range map[string]string{
-		"compare --pause file(stamps.csv)": "pause file(stamps.csv,pause_ms). " +
+		"compare --pause file(stamps.csv)": "pause file(stamps.csv,pause_ms). The trials have pauses. " +
 			"The rate of pauses is the default one. ",
 		"compare --pause file(two.csv)":                                  two,
 		"compare --params p.yaml":                                        two,
@@ -157,7 +159,7 @@ func TestWhichColumnOfARecordingIsSaid(t *testing.T) {
 		"several columns") {
 		t.Errorf("a column that is named: got %q", r.Errors)
 	}
-	Says(t, "compare --trials 2 --wire file(stamps.csv,timestamp_ms)",
+	Says(t, "compare --trials 2 --warm-up 0s --wire file(stamps.csv,timestamp_ms)",
 		"fence: column timestamp_ms of stamps.csv looks like points in time")
 	if r := Fence("compare", "--pause", "file(unclear.csv)"); r.Code != cli.ExitBadInput ||
 		!strings.Contains(r.Errors,
@@ -199,37 +201,89 @@ func TestTopSaysWhatItFound(t *testing.T) {
 }
 
 // A parameter that is given, or varies, and decides nothing is said to, and why; one that counts is not.
+func TestFaultsThatWouldNotRunAreRefused(t *testing.T) {
+	for args, want := range map[string]string{
+		"compare --drift 500":                               "no write could be late",
+		"compare --step 2s --quiet":                         "no write could be late",
+		"compare --step 2s --print-params":                  "no write could be late",
+		"grid --vary drift=1,2":                             "no write could be late",
+		"lanes --drift 500":                                 "no write could be late",
+		"lanes --pick destroyed --failover-every 9s":        "failover=lossy",
+		"schedule --drift 500 --sources pauses":             "sources=pauses+drift",
+		"compare --drift 200 --sources pauses":              "sources=pauses+drift",
+		"compare --wire-off 1s":                             "sources=pauses+steps",
+		"compare --failover-every 9s":                       "failover=lossy",
+		"compare --failover consensus --failover-loses 3":   "failover=lossy",
+		"grid --vary failover-every=1s,2s":                  "failover=lossy",
+		"grid --sources none --vary pause=1s,2s":            "sources=pauses",
+		"grid --vary sources=none,delay --vary pause=1s,2s": "any of the values of sources",
+		"grid --pause 5s --vary clock=wall,monotonic":       "sources=pauses+steps",
+		"drift --wire 1s":                                   "any of the values of sources",
+		"sources --failover-every 9s":                       "failover=lossy",
+		"player --step 2s --sources pauses":                 "sources=pauses+steps",
+	} {
+		if r := Fence(Words(args)...); r.Code != cli.ExitBadInput || !strings.Contains(r.Errors, want) {
+			t.Errorf("%s: got exit code %d and %q, want %q", args, r.Code, r.Errors, want)
+		}
+	}
+}
+
+func TestHandWrittenParameterFilesAreNeverRefused(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, c := range []struct{ file, flags, same string }{
+		{"pause: 5s", "", "--pause 5s --sources pauses"},
+		{"pause-p: 0.29", "", "--sources pauses"},
+		{"pause: 5s", "--wire 1s", "--pause 5s --wire 1s --sources pauses,delay"},
+		{"step: 2s", "", "--step 2s --sources all"},
+		{"step: 2s", "--drift 5", "--step 2s --drift 5 --sources all,drift"},
+		{"step: 2s", "--pause 5s", "--step 2s --pause 5s --sources pauses,steps"},
+		{"drift: 90000", "", "--drift 90000 --sources all,drift"},
+		{"pause-p: 0", "", "--pause-p 0 --sources all"},
+		{"failover-every: 1s\nwire-off: 1s", "", ""},
+		{"sources: pauses\nwire: 9s", "", "--sources pauses"},
+	} {
+		WriteFile(t, "p.yaml", c.file+"\n")
+		got := MustRun(t, Words("compare --trials 20 -f csv --params p.yaml "+c.flags)...)
+		if want := MustRun(t, Words("compare --trials 20 -f csv "+c.same)...); got != want {
+			t.Errorf("%q with %q differs from %s", c.file, c.flags, c.same)
+		}
+	}
+}
+
+func TestGridReplicatesBySeed(t *testing.T) {
+	lines := strings.Split(MustRun(t, Words("grid --vary seed=1..3 --postures check --trials 20 -f csv")...), "\n")
+	for i, seed := range []string{"1", "2", "3"} {
+		alone := MustRun(t, Words("compare --postures check --trials 20 -f csv --seed "+seed)...)
+		if want := seed + "," + strings.Split(alone, "\n")[1]; lines[i+1] != want {
+			t.Errorf("seed %s: got\n%s\nwant\n%s", seed, lines[i+1], want)
+		}
+	}
+	for _, args := range []string{"--vary seed=1,999984", "--vary seed=first:1,first:9", "--vary seed=1,2 --seed 3",
+		"--vary seed=1,2 --versus seed:1", "--vary seed=1,x"} {
+		if r := Fence(Words("grid " + args)...); r.Code != cli.ExitBadInput {
+			t.Errorf("%s: got exit code %d", args, r.Code)
+		}
+	}
+}
+
 func TestParametersThatDecideNothingAreNamed(t *testing.T) {
 	testenv.Slow(t)
 	for args, want := range map[string]string{
-		"compare --drift 500": "drift has no effect: " +
-			"sources = all does not include drift",
-		"compare --drift 500 --sources all,drift": "",
-		"lanes --drift 500": "drift has no effect: " +
-			"sources = all does not include drift",
-		"compare --failover-every 9s":                     "failover-every has no effect: failover = none",
-		"compare --failover-every 17s --failover lossy":   "",
-		"compare --failover consensus --failover-loses 3": "failover-loses has no effect: failover = consensus",
-		"grid --vary drift=1,2": "drift has no effect: " +
-			"sources = all does not include drift",
+		"compare --drift 500 --sources all,drift":                   "",
+		"compare --drift 500 --pause 5s":                            "",
+		"compare --failover-every 17s --failover lossy":             "",
 		"grid --vary drift=1,2 --sources drift":                     "",
-		"grid --vary failover-every=1s,2s":                          "failover-every has no effect: failover = none",
 		"grid --vary failover-every=17s --vary failover=none,lossy": "",
-		"grid --sources none --vary pause=1s,2s": "pause has no effect: " +
-			"sources = none does not include pauses",
-		"grid --vary sources=none,delay --vary pause=1s,2s":  "pause has no effect at any of the values of sources",
-		"grid --vary sources=none,pauses --vary pause=1s,2s": "",
-		"grid --vary sources=none,pauses --drift 5":          "drift has no effect at any of the values of sources",
-		"compare --step 2s --clock monotonic": "step has no effect: clock = monotonic, " +
+		"grid --vary sources=none,pauses --vary pause=1s,2s":        "",
+		"compare --step 2s --pause 5s --clock monotonic": "step has no effect: clock = monotonic, " +
 			"which ignores clock steps",
-		"compare --step 2s --sources pauses": "step has no effect: " +
-			"sources = pauses does not include steps",
+		"compare --pause 5s --clock monotonic":                      "",
 		"sources --drift 500":                                       "", // which the command turns on
 		"failover --failover-every 17s":                             "",
 		"drift --step 2s":                                           "",
-		"compare --drift 500 --quiet":                               "drift has no effect",
+		"lanes --pick same-token --failover-every 9s":               "",
 		"grid --trials 2 --vary lease=2s,3s --print-params --quiet": "",
-		"grid --trials 2 --vary lease=2s,3s --print-params":         "--print-params does not write --vary; pass --vary again when you use the file with --params",
+		"grid --trials 2 --vary lease=2s,3s --print-params":         "--print-params does not write --vary",
 		"compare --print-params":                                    "",
 	} {
 		if !strings.HasPrefix(args, "lanes") {
@@ -354,14 +408,14 @@ func TestAReplayUnderOtherParametersIsSaid(t *testing.T) {
 	MustRun(t, "schedule", "--seed", "7", "--horizon", "20s", "--end", "cut", "--clients", "2", "-o", "s.json")
 	const other, same = "a replayed schedule, generated from seed 7 with other parameters. ",
 		"a replayed schedule, as seed 7 generates it. "
-	for _, c := range [][2]string{{"", same}, {"--margin 1s", same}, {"--release uncompared", same}, {"--lease 1s", other},
+	for _, c := range [][2]string{{"", same}, {"--margin 1s", same}, {"--release uncompared", same}, {"--gap 1s", other},
 		{"--horizon 60s", other}} {
 		if r := Says(t, "lanes --schedule s.json "+c[0], c[1]); strings.Contains(r.Out, "work takes") {
 			t.Errorf("%s: the work that is replayed stays as it is: got\n%s", c[0], r.Out)
 		}
 	}
 	Says(t, "explain --schedule s.json", "comes from seed 7, with the posture \"unprotected\"")
-	Says(t, "explain --schedule s.json --lease 10s",
+	Says(t, "explain --schedule s.json --lease 10s --gap 20ms",
 		"comes from a schedule that differs from seed 7's, with the posture \"unprotected\"",
 		"Nothing went wrong", "C2.0 is the attempt that came closest")
 	WriteFile(t, "hand.json", strings.Replace(Files(t)["s.json"], `"seed": 7`, `"seed": 0`, 1))

@@ -203,7 +203,7 @@ func TestAReportOnYourLease(t *testing.T) {
 		strings.Contains(out, "claims:") {
 		t.Errorf("got\n%.3000s", page)
 	}
-	const assumed = "pauses in 29 % of its attempts. A pause lasts 1 s to 17 s. The work takes 1.3 s to 9.5 s"
+	const assumed = "pauses in 29 % of its attempts. A pause lasts 1 s to 17 s. The work takes 390 ms to 2.85 s"
 	if !strings.Contains(strings.ReplaceAll(page, "\n", " "), assumed) {
 		t.Errorf("the page does not say what is assumed:\n%.2000s", page)
 	}
