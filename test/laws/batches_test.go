@@ -34,7 +34,7 @@ func TestBatchesOfSeparateProcessesMatchOneSweep(t *testing.T) {
 		run := func(size, seed int) study.Table {
 			path := filepath.Join(t.TempDir(), "part.csv")
 			args := append(strings.Fields(c.command), c.count, strconv.Itoa(size))
-			args = append(args, "--seed", strconv.Itoa(seed), "-o", path)
+			args = append(args, "--seed", "first:"+strconv.Itoa(seed), "-o", path)
 			if out, err := exec.Command(string(fence), args...).CombinedOutput(); err != nil {
 				t.Fatalf("fence %v: %v\n%s", args, err, out)
 			}

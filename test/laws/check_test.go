@@ -139,6 +139,9 @@ func (c comparison) of(first, second question) (all []violation) {
 	commands := fmt.Sprintf("\n%v\n%v", first, second)
 	a, errA := first.ask()
 	b, errB := second.ask()
+	if errA != nil && first.autoGivesUp() || errB != nil && second.autoGivesUp() {
+		return nil // a refusal is no wrong result
+	}
 	if errA != nil || errB != nil {
 		return []violation{{"refusal", fmt.Sprint(errA, " and ", errB, commands)}}
 	}

@@ -137,7 +137,7 @@ func TestCoverageOfPooledBatches(t *testing.T) {
 			pooled := func(seed int) frame.Frame {
 				var parts []study.Table
 				for _, share := range c.batches {
-					batch := q.repeated(share).with("seed", strconv.Itoa(seed))
+					batch := q.repeated(share).with("seed", "first:"+strconv.Itoa(seed))
 					parts = append(parts, sweep(batch))
 					seed += max(batch.number("runs"), batch.number("trials"))
 				}

@@ -156,7 +156,7 @@ func system(r *rand.Rand) string {
 }
 
 func rareBase(r *rand.Rand) string {
-	return "sampling=rare trials=4000 horizon=2m lease=10s work=2s " +
+	return "sampling=rare trials=4000 horizon=2m lease=10s work=2s sources=all " +
 		pick(r, "pause=lognormal(100ms,0.75) ", "pause=pareto(1ms,2) ", "pause=exp(1s) ")
 }
 
@@ -167,12 +167,12 @@ func faultsEvery(r *rand.Rand, typical time.Duration) string {
 
 var (
 	plain = model{"plain", func(r *rand.Rand) string {
-		return "trials=1000 horizon=2m postures=all " + pick(r, "", "", "failover=lossy")
+		return "trials=1000 horizon=2m postures=all sources=all " + pick(r, "", "", "failover=lossy")
 	}}
 	// The clients of idle think so long that a run has only a few turns.
 	idle = model{"idle", func(r *rand.Rand) string {
 		holds := pick(r, "", "sources=pauses work=1s pause=exp(1s) pause-p=0.3")
-		return "trials=8000 horizon=2m postures=all " + holds + " clients=" + pick(r, "1", "2", "3", "8") +
+		return "trials=8000 horizon=2m postures=all sources=all " + holds + " clients=" + pick(r, "1", "2", "3", "8") +
 			" think=" + distribution(r, 45*time.Second)
 	}}
 	rare = model{"rare", func(r *rand.Rand) string {

@@ -130,7 +130,7 @@ func TestScaling(t *testing.T) {
 
 // longRun compares the rates of a long run. Its tolerance is the bias up to which a model need not warn.
 func longRun(q question) comparison {
-	c := comparison{tolerance: startBias, excused: func(answer) bool { return q.autoGivesUp() },
+	c := comparison{tolerance: startBias,
 		factor: only("_per_hour", "_per_year", "_per_write", "_per_million", "abort_pct", "leaderless_pct", "_s")}
 	if q.isLocks() {
 		c.tolerance = 0.1
@@ -150,7 +150,6 @@ func TestLengthOfARun(t *testing.T) {
 func abortsInALongerRun(q question, _ *rand.Rand) []violation {
 	q = q.with("postures", "check")
 	c := comparison{factor: only("abort_pct")}
-	c.excused = func(answer) bool { return q["step-every"] != "" && q.autoGivesUp() }
 	return c.of(q.repeated(4), q.with("horizon", scaled(q["horizon"], 8)).repeated(0.5))
 }
 

@@ -21,7 +21,7 @@ const startBias = 0.05
 // mixed varies all parameters together. The other models keep most of them near their defaults.
 var mixed = model{"mixed", func(r *rand.Rand) string {
 	scale := func() time.Duration { return pick(r, time.Second, 3*time.Second, 10*time.Second, 30*time.Second) }
-	q := parse("trials=10000 horizon=2m postures=all lease=" + pick(r, "1s", "3s", "5s", "10s", "30s", "60s"))
+	q := parse("trials=10000 horizon=2m postures=all sources=all lease=" + pick(r, "1s", "3s", "5s", "10s", "30s", "60s"))
 	share := pick(r, 0.15, 0.3, 0.6) // of the parameters; near the defaults, auto chooses no warm-up
 	for _, k := range leaseKnobs {
 		switch {
@@ -51,6 +51,9 @@ func (q question) experiment() fencekit.Experiment {
 
 // autoGivesUp reports whether the question needs a warm-up, and the automatic choice is none.
 func (q question) autoGivesUp() bool {
+	if q.isLocks() {
+		return false
+	}
 	e := q.with("warm-up", "").experiment()
 	return e.Params.NeededWarmUp() > e.WarmUp()
 }
@@ -98,8 +101,8 @@ func (r rate) contradicts(long rate) bool {
 // countersInALongRun compares every counter with runs that last hours, and that owe nothing to the automatic warm-up.
 func countersInALongRun(q question, _ *rand.Rand) (all []violation) {
 	if q.autoGivesUp() {
-		if a, err := q.with("trials", "2").ask(); err != nil || !mentions(a.warnings, "warm-up") {
-			return []violation{{"warning", fmt.Sprintf("got %q and %v\n%v", a.warnings, err, q)}}
+		if _, err := q.with("trials", "2").ask(); err == nil {
+			return []violation{{"refusal", fmt.Sprintf("the trials run without the warm-up that they need\n%v", q)}}
 		}
 		return nil
 	}
@@ -126,7 +129,8 @@ func TestLengthOfARunAndEveryCounter(t *testing.T) {
 
 func TestLengthOfARunMattersWithoutAWarmUp(t *testing.T) {
 	testenv.Slow(t)
-	for _, setting := range []string{"rmw=true lease=30s", "failover=lossy", "think=uniform(25s,35s) clients=5"} {
+	for _, setting := range []string{"rmw=true lease=30s work=0.5", "failover=lossy",
+		"think=uniform(25s,35s) clients=5"} {
 		q := parse("trials=10000 seed=1 horizon=2m postures=all " + setting)
 		law(countersInALongRun).checkOne(t, q)
 		if countersInALongRun(q.with("warm-up", "0s"), nil) == nil {
