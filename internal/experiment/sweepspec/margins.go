@@ -10,7 +10,7 @@ import (
 	"fence/internal/arith"
 )
 
-// ShownMargins returns the default margins of a screen or a picture. For the default lease they are the published ones.
+// ShownMargins returns the default margins for a lease. For the default lease they are the published ones.
 func ShownMargins(length time.Duration) []time.Duration {
 	if length == lease.Default().Lease {
 		return fencekit.DefaultMargins()
@@ -39,7 +39,7 @@ func roundMargins(length time.Duration, steps int) (margins []time.Duration) {
 }
 
 // ScaledMargins converts default margins, which are chosen for the default lease, to the same shares of another lease.
-// It rounds them to three digits. Released data files have these rows.
+// It rounds them to three digits.
 func ScaledMargins(margins []time.Duration, length time.Duration) []time.Duration {
 	usual := lease.Default().Lease
 	if length == usual {
@@ -51,12 +51,4 @@ func ScaledMargins(margins []time.Duration, length time.Duration) []time.Duratio
 		scaled = append(scaled, time.Duration(math.Round(arith.Round(exact, 3))))
 	}
 	return slices.Compact(scaled)
-}
-
-// DataMargins returns the default margins of a data file, in order. It has the unscaled ones too, because programs that
-// were written before margins scaled look for their rows.
-func DataMargins(margins []time.Duration, length time.Duration) []time.Duration {
-	all := slices.Concat(margins, ScaledMargins(margins, length))
-	slices.Sort(all)
-	return slices.Compact(all)
 }

@@ -46,7 +46,6 @@ type Output struct {
 	main     *outfile.File // nil for standard output
 	meta     *outfile.File // what made the file, beside a file that cannot say so itself
 	result   frame.Frame   // see TakeCaveats
-	warned   *frame.Frame  // see WarnOnlyOf; nil for all rows
 	shown    []string      // likewise
 	length   int64         // of what has been written to main
 }
@@ -198,7 +197,8 @@ func (o *Output) Close() {
 // Commit writes the .meta.json file if the format has one, and moves the files into place.
 func (o *Output) Commit(from views.Origin, rows frame.Schema) error {
 	if o.IsData() {
-		from.Caveats = evidence.Facts(o.collectDataCaveats())
+		o.collectCaveats(o.result.Columns())
+		from.Caveats = evidence.Facts(o.App.caveats)
 	}
 	if o.meta == nil {
 		return o.commitAlone()

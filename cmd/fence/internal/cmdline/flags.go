@@ -37,9 +37,6 @@ func MarkList(fs *pflag.FlagSet, name string, everything ...string) {
 	_ = fs.SetAnnotation(name, ListAnnotation, everything) // the caller has just added the flag
 }
 
-// DefaultAnnotation holds the default that the help shows, if the flag's own value is not the whole truth.
-const DefaultAnnotation = "default"
-
 // NoneOf is the error about a flag whose value is none of some names.
 func NoneOf(flag, value string, names []string) error {
 	hint := usererr.Hint("did you mean %q? ", value, names)

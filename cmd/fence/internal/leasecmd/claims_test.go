@@ -126,7 +126,8 @@ func TestAClaimThatFailsIsExitCodeOne(t *testing.T) {
 func TestRowsLieInsideTheClaims(t *testing.T) {
 	written := map[string]string{}
 	for _, command := range []string{"compare", "sources", "margin", "failover"} {
-		written[command+".json"] = MustRun(t, command, "--end", "cut", "-f", "json")
+		line := strings.Replace(command, "margin", "margin --trials 80", 1) // as in the essay
+		written[command+".json"] = MustRun(t, Words(line+" --end cut -f json")...)
 	}
 	claimed, err := csv.NewReader(bytes.NewReader(data.Claims)).ReadAll()
 	if err != nil {

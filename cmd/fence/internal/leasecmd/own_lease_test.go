@@ -2,7 +2,9 @@ package leasecmd_test
 
 import (
 	"fmt"
+	"io"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -39,35 +41,38 @@ func marginsInMarkdown(text string) string {
 const (
 	publishedMargins = "0 250 500 1000 1500 2000 2250 2500"
 	shownFor1s       = "0 100 200 300 400 500 600 700 800"
-	storedFor1s      = "0 83.3 167 250 333 500 667 750 833 1000 1500 2000 2250 2500"
 )
 
 func TestDefaultMarginsScaleWithTheLease(t *testing.T) {
-	for _, c := range []struct{ flags, shown, stored string }{
-		{"--lease 3s", publishedMargins, publishedMargins},
-		{"--lease 1s", shownFor1s, storedFor1s},
-		{"--lease 30s", "0 2500 5000 7500 10000 12500 15000 17500 20000 22500 25000",
-			publishedMargins + " 5000 10000 15000 20000 22500 25000"},
-		{"--lease 1s --margins 0s,2s", "0 2000", "0 2000"},
+	for _, c := range []struct{ flags, shown string }{
+		{"--lease 3s", publishedMargins},
+		{"--lease 1s", shownFor1s},
+		{"--lease 30s", "0 2500 5000 7500 10000 12500 15000 17500 20000 22500 25000"},
+		{"--lease 1s --margins 0s,2s", "0 2000"},
 	} {
 		run := func(format string) string { return MustRun(t, Words("margin --trials 5 -f "+format+" "+c.flags)...) }
 		if got := marginsInMarkdown(run("md")); got != c.shown {
 			t.Errorf("%s: the table has the margins %s, want %s", c.flags, got, c.shown)
 		}
-		if got := marginsInCSV(t, run("csv")); got != c.stored {
-			t.Errorf("%s: the data have the margins %s, want %s", c.flags, got, c.stored)
+		if got := marginsInCSV(t, run("csv")); got != c.shown {
+			t.Errorf("%s: the data have the margins %s, want %s", c.flags, got, c.shown)
 		}
 	}
 }
 
-func TestOnlyGivenMarginsGetAWarning(t *testing.T) {
-	t.Chdir(t.TempDir())
-	const caveat = "not below the lease"
-	for flags, want := range map[string]bool{"": false, "--margins 0s,1s": true} {
-		r := Fence(Words("margin --lease 500ms --trials 5 -o m.csv " + flags)...)
-		if strings.Contains(r.Errors, caveat) != want || !strings.Contains(ReadFile(t, "m.csv.meta.json"), caveat) {
-			t.Errorf("%q: want the caveat in the file, and as a warning: %v; got %s", flags, want, r.Errors)
+func TestMarginRunsTheSameTrialsInEveryFormat(t *testing.T) {
+	var totals []int
+	for _, format := range []string{"md", "csv", "json"} {
+		most := 0
+		a := &cli.App{Ctx: t.Context(), Args: Words("margin --margins 0s -f " + format), Stdout: io.Discard,
+			Stderr: io.Discard, MaxTrials: 300, OnProgress: func(_, total int) { most = total }}
+		if code := a.Run(rootcmd.NewRoot); code != cli.ExitFine {
+			t.Fatalf("%s: exit code %d", format, code)
 		}
+		totals = append(totals, most)
+	}
+	if !slices.Equal(totals, []int{300, 300, 300}) {
+		t.Errorf("got %v trials, want the limit of 300 in each format", totals)
 	}
 }
 
@@ -90,9 +95,8 @@ func TestAReportOnAnotherLease(t *testing.T) {
 	if got := marginsInMarkdown(table); got != shownFor1s || strings.Contains(table, "not below the lease") {
 		t.Errorf("want only the margins %s, got\n%s", shownFor1s, table)
 	}
-	const both = "0 83.3 100 167 200 250 300 333 400 500 600 667 700 750 800 833 1000 1500 2000 2250 2500"
-	if got := marginsInCSV(t, ReadFile(t, "out/margin.csv")); got != both {
-		t.Errorf("the data have the margins %s, want %s", got, both)
+	if got := marginsInCSV(t, ReadFile(t, "out/margin.csv")); got != shownFor1s {
+		t.Errorf("the data have the margins %s, want %s", got, shownFor1s)
 	}
 	if grid := ReadFile(t, "out/lease-margin.md"); !strings.Contains(grid, "667") || strings.Contains(grid, "1,750") {
 		t.Errorf("want only scaled leases and margins, got\n%s", grid)

@@ -25,7 +25,6 @@ var varied = map[string][]string{"sources": {"sources"}, "margin": {"margin"}, "
 // shown is what a command shows of an experiment.
 type shown struct {
 	trials   int
-	drawn    int // default trials of everything but CSV and JSON; 0 is the same
 	postures string
 	table    func(frame.Frame) *document.Table
 	wide     func(frame.Frame) *document.Table
@@ -65,11 +64,6 @@ func sweepOf(a *cli.App, cmd *cobra.Command, w wants, s shown,
 	for _, name := range m.sets {
 		m.flags.Lookup(name).Hidden = true
 	}
-	if s.drawn > 0 {
-		shownDefault := fmt.Sprintf("%d; CSV and JSON: %d", s.drawn, s.trials)
-		// AddModel has added the flag.
-		_ = m.flags.SetAnnotation("trials", cmdline.DefaultAnnotation, []string{shownDefault})
-	}
 	forms := cli.TableFormats
 	if cmd.Name() == "grid" {
 		forms = gridForms
@@ -104,27 +98,15 @@ func sweepOf(a *cli.App, cmd *cobra.Command, w wants, s shown,
 			m.a.Remark("--print-params does not write --vary; pass --vary again when you use the file with --params")
 		}
 		return m.running(o, func(e *fencekit.Experiment) error {
-			s.raiseTrials(m, e)
+			if m.flags.Changed("precision") && !m.flags.Changed("trials") && !isRare(e) {
+				e.Trials = m.defaultTrials(sweepspec.PreciseTrials)
+			}
 			e.Progress = trialProgress(a, e)
 			f, err := experiment(a.Ctx, m, *e)
 			return s.write(m, e, f, err)
 		})
 	}
 	return cmd
-}
-
-// raiseTrials raises the default number of plain trials for a precision, or for a result that people read.
-func (s shown) raiseTrials(m *model, e *fencekit.Experiment) {
-	switch {
-	case m.flags.Changed("trials") || isRare(e):
-	case m.flags.Changed("precision"):
-		e.Trials = m.defaultTrials(sweepspec.PreciseTrials)
-	case s.drawn > 0 && m.out.IsData():
-		m.a.Remark("CSV and JSON use %s by default, and the other formats %s; choose the number with --trials",
-			frame.Counted(s.trials, "trial"), frame.Grouped(int64(s.drawn)))
-	case s.drawn > 0:
-		e.Trials = m.defaultTrials(s.drawn)
-	}
 }
 
 // write writes the result of an experiment, or returns its error.
