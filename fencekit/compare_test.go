@@ -191,6 +191,7 @@ func TestSameBytesOnAnyNumberOfCores(t *testing.T) {
 // are, and not from the sums that the experiment keeps.
 func TestIntervalsAgainstTheTrials(t *testing.T) {
 	e := small(90)
+	e.Params.Writes = 1 // more would raise the limits of unseen events
 	f, err := fencekit.Compare(context.Background(), e)
 	if err != nil {
 		t.Fatal(err)

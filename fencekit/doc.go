@@ -33,7 +33,7 @@
 // Results depend only on the parameters and the seed: a frame has the same bytes on any number of cores. Confidence
 // intervals are at 95 % and treat each trial as one sample; package interval explains when they are valid. Few events
 // get gamma or beta intervals, and many get a normal approximation. If an event never occurred in n trials, its upper
-// limit is 3/n per trial (the rule of three), or 3 divided by the number of writes for a share of writes.
+// limit allows for 3 trials (the rule of three) in which it affects all writes of one hold.
 //
 // The results come from a model with one lock and one resource, which package lease describes. They compare postures
 // under that model's distributions, and do not apply to a system with different pauses, clocks or network delays. To

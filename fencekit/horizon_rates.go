@@ -133,5 +133,5 @@ func (r *row) perHour(k lease.Counter) interval.Interval {
 // the counter.
 func (r *row) ratio(k lease.Counter, writes, squares, products float64) interval.Interval {
 	v := interval.RateOver(r.sums.Sum[k], writes, r.sums.Squares[k], squares, products, int(r.sums.Trials), Level)
-	return r.withUncounted(v, k, writes)
+	return r.withUncounted(r.withUnseen(v, k, writes), k, writes)
 }

@@ -32,10 +32,11 @@ type series struct {
 	source   int
 	baseline *series // nil for a baseline
 	horizon  time.Duration
+	writes   int // in one hold
 	total    lease.Tally
 	metrics  []metricSums
 	finished *finishedRow    // nil unless plain trials finish their holds
-	products *pairedProducts // nil unless it has a baseline that the user named
+	products *pairedProducts // nil unless it has a baseline, and the design is paired
 	weighted *weightedSeries // nil for plain trials
 
 	// With a precision, a series stops early. If it or its baseline stops, common holds the totals of both at that
@@ -84,7 +85,7 @@ func (r *runner) seriesOf(id rowID) *series {
 		return s
 	}
 	s := &series{index: len(r.series), id: id, source: key.source, baseline: key.baseline,
-		horizon: r.combinations[id.combination].Params.Horizon,
+		horizon: r.combinations[id.combination].Params.Horizon, writes: r.combinations[id.combination].Params.Writes,
 		metrics: make([]metricSums, len(r.combinations[0].metrics()))}
 	if e := &r.combinations[id.combination]; e.Params.End == lease.EndFinish && !e.isRare() {
 		s.finished = &finishedRow{posture: e.Postures[id.index], params: &e.Params}
@@ -92,7 +93,7 @@ func (r *runner) seriesOf(id rowID) *series {
 			s.finished.baseline = s.baseline.finished
 		}
 	}
-	if s.baseline != nil && r.versus.text != "" {
+	if s.baseline != nil && r.isPaired {
 		s.products = new(pairedProducts)
 	}
 	r.known[key] = s
@@ -245,7 +246,7 @@ func (r *runner) merge(from *partial) {
 // row returns the series as a row without a posture.
 func (s *series) row() row {
 	r := row{sums: &s.total, metrics: s.metrics, horizon: s.horizon, finished: s.finished, baseline: s.baseline,
-		products: s.products}
+		products: s.products, writes: s.writes}
 	if s.weighted != nil {
 		r.weighted = &s.weighted.weightedRow
 	}

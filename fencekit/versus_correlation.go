@@ -9,7 +9,7 @@ import (
 )
 
 // The differences of aborts and of rates per write have no columns by default. Their limits follow from the intervals
-// of the two rows and their correlation, so a sweep with a named baseline records that correlation in notes.
+// of the two rows and their correlation, so a sweep with differences records that correlation in notes.
 
 // The writes that a rate may be divided by.
 const (

@@ -59,6 +59,10 @@ func checkDifferences(t *testing.T, f frame.Frame, e fencekit.Experiment, axes [
 				squares += (a - b) * (a - b)
 			}
 			want := interval.RateDifference(own, other, squares, n, fencekit.Level)
+			if unseen := float64(3 * e.Params.Writes); e.Params.Writes > 1 && squares < unseen {
+				want.Low = min(want.Low, want.Estimate-unseen/float64(n))
+				want.High = max(want.High, want.Estimate+unseen/float64(n))
+			}
 			if fmt.Sprint(got[row], low[row], high[row]) != fmt.Sprint(want.Estimate, want.Low, want.High) {
 				t.Fatalf("%s_diff, row %d of %v: got %v [%v, %v], want %v", counter, row, axes, got[row], low[row],
 					high[row], want)

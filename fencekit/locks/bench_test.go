@@ -18,7 +18,7 @@ func BenchmarkLeader(b *testing.B) {
 			if err != nil {
 				b.Fatal(err)
 			}
-			b.ReportMetric(leadEnd(time.Hour).Hours()*float64(b.N)/b.Elapsed().Seconds(), "hours/s")
+			b.ReportMetric(leadTimes{lead: time.Hour}.leadEnd().Hours()*float64(b.N)/b.Elapsed().Seconds(), "hours/s")
 		})
 	}
 }

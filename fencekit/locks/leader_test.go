@@ -158,7 +158,7 @@ func TestAbortsAreTheShareOfThePeriodWithinTheMargin(t *testing.T) {
 		t.Errorf("abort_pct is %v, want 25; the last columns are %v", got, names[len(names)-4:])
 	}
 	f = frame.Must(leaderCosts(t, protocol.CostOptions{Runs: 5}, 1, "check", "clock"))
-	if high := floatsIn(f, "abort_pct_high")[0]; !(high > 0 && high < 100) {
+	if high := floatsIn(f, "abort_pct_high")[0]; !math.IsNaN(high) {
 		t.Errorf("without aborts, the upper limit is %v", high)
 	}
 	f = frame.Must(leaderCosts(t, protocol.CostOptions{Runs: 1}, 1, "P1.check", "clock"))

@@ -99,7 +99,7 @@ func TestAFaultThatFewRunsHadGetsACaveat(t *testing.T) {
 		{"etcd", "outage=1s outage-kind=hold outage-every", "outages"},
 	} {
 		for every, want := range map[string][]string{"exp(1000h)": {c.fault}, "exp(1m)": nil} {
-			knobs := "lead=3m lease=6s renew=2s write-every=0s " + c.knobs + "=" + every
+			knobs := "lead=3m warm-up=0s lease=6s renew=2s write-every=0s " + c.knobs + "=" + every
 			got := evidence.Texts(costsOf(t, &Family, c.algorithm, 2, 8, knobs).Notes(), evidence.RareFault)
 			if !slices.Equal(got, want) {
 				t.Errorf("%s with %s: the rare faults are %q, want %q", c.algorithm, knobs, got, want)
@@ -109,11 +109,12 @@ func TestAFaultThatFewRunsHadGetsACaveat(t *testing.T) {
 }
 
 func TestTheFirstLeaderMattersIfClientsDifferAndSeldomCrash(t *testing.T) {
+	testenv.Slow(t)
 	for knobs, want := range map[string]bool{
-		"P1.pause-every=exp(30m) crash-every=exp(12h)": true,
-		"P1.pause-every=exp(30m)":                      true,
-		"P1.pause-every=exp(30m) crash-every=exp(10m)": false,
-		"pause-every=exp(30m) crash-every=exp(12h)":    false,
+		"P1.pause-every=exp(30m) crash-every=exp(500h)": true,
+		"P1.pause-every=exp(30m)":                       false,
+		"P1.pause-every=exp(30m) crash-every=exp(10m)":  false,
+		"pause-every=exp(30m) crash-every=exp(500h)":    false,
 	} {
 		table := costsOf(t, &Family, "plain", 3, 1, "lead=1h lease=15s renew=5s write-every=0s pause=30s "+knobs)
 		notes := frame.Must(table.Column("lost_per_hour")).Notes(0)

@@ -1,6 +1,7 @@
 package locks
 
 import (
+	"slices"
 	"time"
 
 	"fence/fencekit/dist"
@@ -23,23 +24,58 @@ func (w *world) drawRecurring(r recurrence, until time.Duration) (periods []trac
 		return nil
 	}
 	wait, length := w.draws(r.label+"-every", r.every), w.draws(r.label, r.lasts)
-	at := wait()
-	if isEndless && !r.settlesWithin(measuredTime(w.lead).From) {
+	var start time.Duration // of the draws that do not depend on the warm-up, so that all designs measure the same
+	if isEndless {
+		start = w.addedWarmUp()
+	}
+	at, downFor := wait(), time.Duration(0)
+	if isEndless && !r.settlesWithin(w.lead/20) {
 		phase := dist.NewStream(w.seed, r.label+" phase")
 		down, up := r.lasts.MeanUpTo(longest), r.every.MeanUpTo(longest)
 		if phase.Float64() < float64(down)/float64(down+up) {
-			periods = append(periods, trace.Span{To: remainder(r.lasts, phase.Float64())})
-			at += periods[0].To
+			downFor = remainder(r.lasts, phase.Float64())
 		} else {
 			at = remainder(r.every, phase.Float64())
 		}
 	}
-	for ; at < until && len(periods) < r.count; at += wait() {
+	periods = w.drawBefore(r, start, downFor, at)
+	for at += start + downFor; at < until && len(periods) < r.count; at += wait() {
 		period := trace.Span{From: at, To: at + length()}
 		periods = append(periods, period)
 		at = period.To
 	}
 	return periods
+}
+
+// drawBefore draws the periods of a fault backwards from start to time 0. At start, the fault goes on for downFor. If
+// that is 0, it next comes after upFor.
+func (w *world) drawBefore(r recurrence, start, downFor, upFor time.Duration) (periods []trace.Span) {
+	if start == 0 && downFor == 0 {
+		return nil
+	}
+	wait, length := w.draws(r.label+"-every before", r.every), w.draws(r.label+" before", r.lasts)
+	at := start - spent(wait, upFor)
+	if downFor > 0 {
+		from := start - spent(length, downFor)
+		periods, at = []trace.Span{{From: max(0, from), To: start + downFor}}, from-wait()
+	}
+	for ; at > 0 && len(periods) < r.count; at -= wait() {
+		from := at - length()
+		periods, at = append(periods, trace.Span{From: max(0, from), To: at}), from
+	}
+	slices.Reverse(periods)
+	return periods
+}
+
+// spent draws how long a period has lasted if some time is left of it. Such a period is distributed like any that is at
+// least that long.
+func spent(period func() time.Duration, left time.Duration) time.Duration {
+	for range 1000 {
+		if length := period(); length >= left {
+			return length - left
+		}
+	}
+	return 0
 }
 
 // settlesWithin reports whether a run that starts without the fault has forgotten this after its warm-up.

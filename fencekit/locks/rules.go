@@ -55,12 +55,12 @@ func beginsLate(l *trace.Log, write int) bool {
 // measure returns a counter of the audit.
 func measure(name, meaning string) protocol.Measure {
 	return protocol.Measure{Name: name, Label: perRun(name), Meaning: meaning, Of: counter(name),
-		FirstHalf: counterInFirstHalf(name)}
+		FirstHalf: counterInFirstHalf(name), Clustered: name != "both_held"} // the others count writes
 }
 
 // abortMeasure is the cost of a margin.
 var abortMeasure = protocol.Measure{Name: "abort_pct", Label: "writes aborted (% of all)", OnlyWith: "check",
-	Meaning: "share of the writes that an expiry check aborted", Share: true, Ratio: abortRatio,
+	Meaning: "share of the writes that an expiry check aborted", Share: true, Clustered: true, Ratio: abortRatio,
 	Of: func(l *trace.Log) float64 {
 		aborted, hundreds := abortRatio(l)
 		return aborted / hundreds
@@ -128,7 +128,7 @@ var (
 
 func auditedUpTo(instant func(measured trace.Span) time.Duration) func(*trace.Log) *audit.Report {
 	return trace.Once(func(l *trace.Log) *audit.Report {
-		end := instant(measuredTime(leadOf(l)))
+		end := instant(timesOf(l).measuredTime())
 		n := sort.Search(len(l.Events), func(i int) bool { return l.Events[i].At >= end })
 		r, _ := audit.Lease(&trace.Log{Header: l.Header, Events: l.Events[:n]}) // it accepted the whole log
 		return &r

@@ -89,7 +89,7 @@ func (x experiment) simulate(t *testing.T, runs int) map[string]float64 {
 			add("share_suspended", 1)
 			add("leaderless_s", (l.Events[next].At - stop).Seconds())
 		}
-		warmUp := max(0, first(l, trace.KindBegin, "P1")-measuredTime(leadOf(l)).From)
+		warmUp := max(0, first(l, trace.KindBegin, "P1")-timesOf(l).measuredTime().From)
 		add("without_s", (totals.leaderless - warmUp).Seconds())
 	}
 	return means

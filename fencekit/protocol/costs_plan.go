@@ -34,6 +34,10 @@ func (f *Family) planned(o *CostOptions) ([]cost, error) {
 	if names == nil {
 		names, _ = f.Suited(nil, o.Settings)
 	}
+	if total := float64(len(names)*len(o.Settings)) * float64(o.Runs); o.EachRun && total > mostSampleRows {
+		return nil, pkg.Errorf("%s: one row per run would give %.0f rows: must be at most %d; use fewer runs, or "+
+			"their means", f.Name, total, mostSampleRows)
+	}
 	var rows []cost
 	for _, name := range names {
 		a, err := f.Algorithm(name)

@@ -53,10 +53,10 @@ func (f *Family) withPoolingNotes(table frame.Frame, rows []*cost, runs int) fra
 // differenceCell returns the sums behind the difference of m, which is measure i. It returns nil if there is none, or
 // if it is no mean of the runs' differences because their exposures vary.
 func (r *cost) differenceCell(m Measure, i int) *means.Cell {
-	if r.pairs == nil || m.Ratio != nil && (m.Over != "" || m.Share) {
+	if r.pairs == nil || r.isUnsettled || r.baseline.isUnsettled || m.Ratio != nil && (m.Over != "" || m.Share) {
 		return nil
 	}
-	return &means.Cell{Kind: m.kind(), IsDifference: true, Values: r.pairs[i].differences}
+	return &means.Cell{Kind: m.kind(), IsDifference: true, Unseen: r.cell(m, i).Unseen, Values: r.pairs[i].differences}
 }
 
 // withSums stores the sums behind the cells of a column, if the table has it and is not very large. columns is the

@@ -95,7 +95,7 @@ func TestASweepSkipsUnsuitedAlgorithmsUnlessItNamesThem(t *testing.T) {
 func TestAConstantFunctionEqualsItsConstant(t *testing.T) {
 	fence := Store("mine", func(a Arrival) bool { return a.Token >= a.Highest })
 	table := With(constantTiming("five", 5*time.Second), fence).SweepFamily(&locks.Family,
-		"algorithm=plain", "lead=5m", "runs=4", "crash-every=exp(3m)", "lease=five,5s", "renew=lease/3",
+		"algorithm=plain", "lead=5m", "warm-up=0s", "runs=4", "crash-every=exp(3m)", "lease=five,5s", "renew=lease/3",
 		"fence=mine,lower", "pause-every=exp(30s)", "pause=15s", "gap=900ms") // most pauses delay a write
 	for _, name := range append([]string{"refused", "messages"}, leadColumns...) {
 		if got := floats(table, name); slices.Min(got) != slices.Max(got) || name == "refused" && got[0] == 0 {

@@ -232,7 +232,7 @@ func TestCaptionsStateAFixedLeaseAndMargin(t *testing.T) {
 		}
 	}
 	sweep := func(words ...string) Table { return Sweep(append(words, "postures=check", "trials=10")...) }
-	pooled := Concat("batch=a,b", sweep("margin=1s"), sweep()).GroupBy("posture").Mean("abort_pct")
+	pooled := Concat("batch=a,b", sweep("margin=1s"), sweep()).GroupBy("posture").Summarise(frame.Mean("abort_pct"))
 	if fixed := pooled.captionParts().Fixed; fixed != nil {
 		t.Errorf("got %q for a mean of two margins", fixed)
 	}

@@ -141,24 +141,39 @@ func TestAStrayPartIsNamed(t *testing.T) {
 		name  string
 		parts []Table
 		by    string
-		want  string // in the only caveat about parts, or "" if there is none
+		want  string // in the error, or "" if there is none
 	}{
 		{"a stray", []Table{part(1, ""), part(51, stray), part(101, "")}, "margin", "seed 51"},
 		{"a stray that comes first", []Table{part(7, stray), part(57, ""), part(107, "")}, "margin", "seed 7"},
 		{"a file", []Table{part(1, ""), part(51, ""), saved}, "posture", "rare-part1.csv"},
 		{"equal parts", []Table{part(1, ""), part(51, "")}, "margin", ""},
 		{"a grouped setting", []Table{part(1, ""), part(51, stray)}, "pause", ""},
-		{"an average on the same seeds", []Table{part(1, ""), part(1, stray)}, "margin", ""},
+		{"an average on the same seeds", []Table{part(1, ""), part(1, stray)}, "margin", "differ in pause"},
 	} {
-		remedy := strayParts(Concat("", part(1, ""), part(51, stray)).origins(), Table{})[0].Remedy
-		mean := Concat("", c.parts...).GroupBy(c.by).Mean("abort_pct")
-		isAboutParts := func(c evidence.Caveat) bool { return c.Remedy == remedy }
-		found := sliceutil.Where(caveatsOf(mean, "abort_pct"), isAboutParts)
-		isNamed := len(found) == 1 && strings.HasSuffix(found[0].Fact, c.want)
-		if c.want == "" && found != nil || c.want != "" && !isNamed {
-			t.Errorf("%s: got %v, want %q", c.name, found, c.want)
+		groups := Concat("", c.parts...).GroupBy(c.by)
+		refusesIf(t, c.name, c.want != "", c.want, func() { groups.Mean("abort_pct") })
+	}
+	designs := Concat("", part(1, ""), part(1, stray)).GroupBy("margin")
+	accepts(t, func() { designs.Summarise(frame.Max("abort_pct")) },
+		func() {
+			Concat("", part(1, ""), sweepWith("margin=2s postures=check trials=50")).GroupBy().Mean("abort_pct")
+		})
+}
+
+func TestReleasedSlurmPartsPool(t *testing.T) {
+	read := func(task int) Table {
+		return Read(fmt.Sprintf("%s/0.10.0/parts/slurm-part%d.csv", releasedFolder, task))
+	}
+	const rate = "work_destroyed_per_trial"
+	pooled := Concat("", read(0), read(1)).GroupBy("margin", "posture").Mean(rate, "work_destroyed")
+	for row := range 2 {
+		total := read(0).Floats("work_destroyed")[row] + read(1).Floats("work_destroyed")[row]
+		got := []float64{pooled.Floats("trials")[row], pooled.Floats("work_destroyed")[row]}
+		if !slices.Equal(got, []float64{400, total}) || math.Abs(pooled.Floats(rate)[row]-total/400) > 1e-12 {
+			t.Errorf("row %d: want %v events in 400 trials, got\n%v", row, total, pooled)
 		}
 	}
+	refuses(t, "share trials", func() { Concat("", read(1), read(1)).GroupBy("margin").Mean(rate) })
 }
 
 func TestRaceNamesTheSweepOfAStoredTable(t *testing.T) {

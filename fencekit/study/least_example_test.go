@@ -46,7 +46,7 @@ func ExampleSweep_versus() {
 
 func ExampleSweep_precision() {
 	t := study.Sweep("postures=unprotected,check,fencing", "precision=work_destroyed:10%", "trials=20000")
-	fmt.Print(t.Select("trials", "work_destroyed", "precise").Frame().WithCaption(""))
+	fmt.Print(frame.Must(t.Frame().Select("posture", "trials", "work_destroyed", "precise")).WithCaption(""))
 	// Output:
 	// posture      trials  work_destroyed  precise
 	// unprotected    1024            4650  true

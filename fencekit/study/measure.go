@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/nb"
 	"fence/internal/colname"
 	"fence/internal/evidence"
+	"fence/internal/experiment/rowinfo"
 )
 
 // The functions in this file classify columns by their roles, which survive every operation and file.
@@ -38,6 +39,32 @@ func (t Table) limitsOf(c frame.Column) (low, high frame.Column, ok bool) {
 	}
 	low, high = t.column(lowName), t.column(highName)
 	return low, high, !named(low) && !named(high)
+}
+
+// withLimitsOfSums adds limits to those of the named columns that are sums over the trials. They are the limits of the
+// mean per trial, times the trials.
+func (t Table) withLimitsOfSums(words ...string) Table {
+	for _, word := range words {
+		c, err := t.lookup(word)
+		if err != nil || !isSum(c) || t.has(c.Name+"_low") || !t.has("trials") {
+			continue
+		}
+		for _, end := range []string{"_low", "_high"} {
+			perTrial, err := t.f.Column(c.Name + "_per_trial" + end)
+			if err != nil {
+				break
+			}
+			values := rowinfo.Numbers(perTrial)
+			for row, trials := range rowinfo.Numbers(t.column("trials")) {
+				values[row] *= trials
+			}
+			limit := frame.Floats(c.Name+end, values)
+			limit = limit.WithMeta(frame.Meta{Unit: c.Meta.Unit, Meaning: perTrial.Meta.Meaning + ", times the trials"})
+			role := frame.Role{Kind: frame.RoleTotal, Level: perTrial.Role().Level, Limit: true}
+			t.f = nb.Must(t.f.With(limit.WithRole(role))).WithNotes(perTrial.Notes, limit.Name)
+		}
+	}
+	return t
 }
 
 // isUnequalSum reports whether a column is a sum over the trials, and the rows differ in their number of trials.

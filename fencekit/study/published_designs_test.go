@@ -87,7 +87,8 @@ func presetNamed(name string) renewal.Preset {
 func TestLostLeasesAgreeWithAdvise(t *testing.T) {
 	testenv.Slow(t)
 	table := SweepFamily(&locks.Family, "algorithm=kubernetes", "lead=10m", "write-every=0s", "delay=10us",
-		"P1.start=0s", "start=uniform(1s,5s)", "P1.pause-every=705s", "pause=15.1s,16s", "runs=1500")
+		"P1.start=0s", "start=uniform(1s,5s)", "P1.pause-every=705s", "pause=15.1s,16s", "runs=1500",
+		"warm-up=0s") // P1 must lead
 	preset := presetNamed("kubernetes")
 	curve := preset.Curve(4000)
 	wantEstimates(t, table, "lost_per_hour", 0.2, 5*curve.Loses(15100*time.Millisecond), 5*curve.Loses(16*time.Second))

@@ -88,15 +88,15 @@ func TestAnExtendedSweepAgreesWithOneSweep(t *testing.T) {
 			t.Errorf("the totals are %q, want %q", got, want)
 		}
 		wantAll(t, "the caption", oneLine(pooled), "1,000 trials")
-		wantNone(t, "the caption", oneLine(pooled), "share seeds", "count equally")
+		wantNone(t, "the caption", oneLine(pooled), "count equally")
 	}
 	batches := Concat("batch=A,B", sweep(50, 1), sweep(950, 51)).GroupBy("lease").Mean(rate)
 	if got, want := floats(batches, rate)[0], floats(whole, rate)[0]; math.Abs(got-want) > 1e-12 {
 		t.Errorf("named batches: got %v, want %v", got, want)
 	}
 	designs := Concat("design=a,b", sweep(50, 1), Sweep("lease=3s,5s", "postures=check", "trials=60", "margin=1s"))
-	wantAll(t, "designs", oneLine(designs.GroupBy("design", "lease").Mean(rate).GroupBy("lease").Mean(rate)),
-		"not weighted by trials")
+	byDesign := designs.GroupBy("design", "lease").Mean(rate)
+	refuses(t, "differ in margin", func() { byDesign.GroupBy("lease").Mean(rate) })
 	// Only one lease is extended. It must not count twice in a mean over the leases.
 	uneven := Concat("", sweep(1000, 1).Where("lease", "3s"), sweep(400, 1).Where("lease", "5s"),
 		sweep(600, 401).Where("lease", "5s"))
@@ -106,25 +106,22 @@ func TestAnExtendedSweepAgreesWithOneSweep(t *testing.T) {
 	}
 }
 
-func TestPoolingWarnsOfWhatItCannotDo(t *testing.T) {
+func TestPoolingRefusesWhatItCannotDo(t *testing.T) {
 	const rate = "unlocked_applied_per_trial"
 	first := Sweep("postures=check", "trials=100")
-	again := Concat("", first, Sweep("postures=check", "trials=100", "seed=2")).GroupBy("posture").Mean(rate)
-	wantAll(t, "shared seeds", oneLine(again), "share seeds")
-	if got, own := floats(again, rate+"_high")[0], floats(first, rate+"_high")[0]; got < 0.95*own {
-		t.Errorf("repeated trials lower the upper limit from %v to %v", own, got)
-	}
+	again := Concat("", first, Sweep("postures=check", "trials=150"))
+	refuses(t, "share trials", func() { again.GroupBy("posture").Mean(rate) })
 	other := Sweep("postures=check", "trials=200", "seed=101", "lease=9s")
-	mixed := From(frame.Must(frame.Concat(first.f, other.f))).GroupBy("posture").Mean(rate)
-	wantAll(t, "other settings", oneLine(mixed), "count equally", "differ in lease")
+	mixed := From(frame.Must(frame.Concat(first.f, other.f)))
+	refuses(t, "differ in lease", func() { mixed.GroupBy("posture").Mean(rate) })
 }
 
 func TestPoolingCountsDistinctSeeds(t *testing.T) {
 	pool := func(tables ...Table) Table { return Concat("", tables...).GroupBy("posture").Mean("abort_pct") }
 	from := func(seed int) Table { return Sweep("postures=check", "trials=100", fmt.Sprint("seed=", seed)) }
 	apart := pool(from(1), from(501))
-	wantAll(t, "a repeated part", oneLine(pool(apart, from(551))), "250 trials", "share seeds")
-	wantNone(t, "a part in the gap", oneLine(pool(apart, from(101))), "share seeds")
+	refuses(t, "share trials", func() { pool(apart, from(501)) })
+	wantAll(t, "a part in the gap", oneLine(pool(apart, from(101))), "300 trials")
 
 	runs := func(args ...string) Table {
 		return SweepFamily(&election.Family, append(args, "algorithm=ring", "rows=runs")...)
@@ -151,8 +148,8 @@ func TestOnlyPartsOfOneExperimentArePooled(t *testing.T) {
 	if err := os.WriteFile("short.csv", []byte("pause_ms\n9000\n8000\n"), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	changed := Concat("", before, recorded("seed=21")).GroupBy("posture").Mean(rate)
-	wantAll(t, "a changed file", oneLine(changed), "differ in the contents of short.csv", "count equally")
+	changed := Concat("", before, recorded("seed=21")).GroupBy("posture")
+	refuses(t, "differ in the contents of short.csv", func() { changed.Mean(rate) })
 
 	sweep := func(seed string) Table { return Sweep("margin=0s,1s", "trials=20", seed) }
 	only := func(t Table, posture string) Table { return t.Where("posture", posture).GroupBy("margin").Mean(rate) }

@@ -82,6 +82,9 @@ func TestEqualFunctions(t *testing.T) {
 			return nil
 		}
 		q = q.with("timeout", q.resolved()["timeout"]) // a preset's timeout cannot follow a function for all requests
+		if q["lead"] != "" && q["warm-up"] == "" {     // only the function would get an automatic one
+			q = q.with("warm-up", "0s")
+		}
 		return comparison{exact: true}.of(q, q.with(name, function).with(function, value))
 	}).check(t, turns, crashes)
 }

@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
+	"fence/internal/arith"
 	"fence/internal/evidence"
 	"fence/internal/experiment/rareresult"
 	"fence/internal/testenv"
@@ -30,7 +31,7 @@ var ownTimings = map[string]func(study.Seen) time.Duration{
 
 // drawDesign returns a setting of locks, and whether it has an own timing, unequal clients, both or neither.
 func drawDesign(r *rand.Rand) (q question, kind string) {
-	q = parse("algorithm=plain lead=1h runs=200 seed=1 renew=lease/3 write-every=0s")
+	q = parse("algorithm=plain lead=1h runs=60 seed=1 renew=lease/3 write-every=0s")
 	q["n"] = pick(r, "2", "3", "3", "5")
 	q["lease"] = pick(r, "10s", "15s", "30s")
 	q["look"] = pick(r, "10s", "30s", "1m", "uniform(58s,62s)", "uniform(5s,15s)", "exp(20s)")
@@ -56,73 +57,60 @@ func drawDesign(r *rand.Rand) (q question, kind string) {
 	return q, strings.Join(kinds, " and ")
 }
 
-// A lengthVerdict compares one row with runs twenty times as long.
-type lengthVerdict struct {
-	differs bool     // the intervals of some measure are disjoint
-	wrong   bool     // they are more than 20 % apart
-	silent  []string // the measures that are, and have no caveat
-	warned  bool     // some measure has a caveat
-}
-
-func compareWithLongerRuns(q question) (v lengthVerdict) {
-	var model study.Model
-	if timing := ownTimings[q["lease"]]; timing != nil {
-		model = study.With(study.Timing(q["lease"], timing))
-	}
-	run := func(q question) frame.Frame { return model.SweepFamily(&locks.Family, q.words()...).Frame() }
-	short, long := run(q), run(q.with("lead", "20h").with("runs", "30").with("seed", "100001"))
+// compareWithLongRun reports whether a row lacks its estimates, whether the interval of some measure is disjoint from
+// that of a long run, and which measures are more than 20 % away without a caveat.
+func compareWithLongRun(row, long frame.Frame) (isEmpty, differs bool, silent []string) {
 	for _, name := range []string{"leaderless_pct", "takeover_s", "lost_per_hour", "overlap_s_per_hour",
 		"renewals_per_hour"} {
-		got, want := rareresult.LimitsOf(short, name, 0), rareresult.LimitsOf(long, name, 0)
-		wrong := got.Low > 1.2*want.High || got.High < 0.8*want.Low
-		warned := evidence.OfKind(frame.Must(short.Column(name)).Notes(0), evidence.Warning) != nil
-		v.differs = v.differs || got.Low > want.High || got.High < want.Low
-		v.wrong = v.wrong || wrong
-		v.warned = v.warned || warned
-		if wrong && !warned {
-			v.silent = append(v.silent, fmt.Sprintf("%s is %.3g, and %.3g in long runs", name, got.Estimate,
-				want.Estimate))
+		got, want := rareresult.LimitsOf(row, name, 0), rareresult.LimitsOf(long, name, 0)
+		differs = differs || got.Low > want.High || got.High < want.Low
+		warned := evidence.OfKind(frame.Must(row.Column(name)).Notes(0), evidence.Warning) != nil
+		if !warned && (got.Low > 1.2*want.High || got.High < 0.8*want.Low) {
+			silent = append(silent, fmt.Sprintf("%s is %.3g, and %.3g in long runs", name, got.Estimate, want.Estimate))
 		}
 	}
-	return v
+	return frame.Must(row.Column("renewals_per_hour")).Missing(0), differs, silent
 }
 
-// The formulas behind the warnings cannot see a user's functions, so this law counts how often a result is silently
-// wrong. With -v, it prints the misses and the needless warnings.
+// The automatic warm-up must correct the rows that are wrong without it, and spare those that are right. A refusal ends
+// the test. With -v, it prints the counts by kind of design.
 func TestLengthOfARunWithOwnDesigns(t *testing.T) {
 	testenv.Slow(t)
-	type counts struct{ rows, wrong, missed, agreeing, needless int }
-	byKind, all := map[string]counts{}, counts{}
-	for i := range min(24*sampleSize(), 480) {
+	type counts struct{ rows, right, lost, wrong int }
+	byKind := map[string]*counts{"all": {}, "unequal clients": {}, "own timing": {}}
+	for i := range min(12*sampleSize(), 480) {
 		q, kind := drawDesign(rand.New(rand.NewPCG(dist.LabelHash(t.Name()), uint64(i))))
-		v, c := compareWithLongerRuns(q), byKind[kind]
-		c.rows++
-		if v.wrong {
-			c.wrong++
-			all.wrong++
+		if kind == "neither" {
+			continue
 		}
-		if v.silent != nil {
-			c.missed++
-			all.missed++
-			t.Logf("no caveat, although %s: %s", strings.Join(v.silent, "; "), q.text())
+		var model study.Model
+		if timing := ownTimings[q["lease"]]; timing != nil {
+			model = study.With(study.Timing(q["lease"], timing))
 		}
-		if !v.differs {
-			c.agreeing++
+		run := func(q question) frame.Frame { return model.SweepFamily(&locks.Family, q.words()...).Frame() }
+		long := run(q.with("warm-up", "36h").with("lead", "24h").with("runs", "12").with("seed", "100001"))
+		_, wasWrong, _ := compareWithLongRun(run(q.with("warm-up", "0s")), long)
+		isEmpty, _, silent := compareWithLongRun(run(q), long)
+		if isEmpty || silent != nil {
+			t.Logf("no estimate: %v; wrong: %q: %s", isEmpty, silent, q.text())
 		}
-		if !v.differs && v.warned {
-			c.needless++
+		for _, name := range append(strings.Split(kind, " and "), "all") {
+			c := byKind[name]
+			c.rows++
+			c.right += arith.One[int](!wasWrong)
+			c.lost += arith.One[int](!wasWrong && isEmpty)
+			c.wrong += arith.One[int](silent != nil)
 		}
-		byKind[kind] = c
 	}
 	for _, kind := range slices.Sorted(maps.Keys(byKind)) {
-		t.Logf("%s: %+v", kind, byKind[kind])
+		c := byKind[kind]
+		t.Logf("%s: %+v", kind, *c)
+		if 20*c.lost > c.right {
+			t.Errorf("%s: %d of %d right rows lose their estimates, want at most 5 %%", kind, c.lost, c.right)
+		}
 	}
-	if all.wrong == 0 || 10*all.missed > all.wrong {
-		t.Errorf("%d of %d rows that are more than 20 %% wrong have no caveat, want at most 10 %%",
-			all.missed, all.wrong)
-	}
-	if c := byKind["neither"]; 20*c.needless > c.agreeing {
-		t.Errorf("%d of %d right rows without own timings or unequal clients have a caveat, want at most 5 %%",
-			c.needless, c.agreeing)
+	if c := byKind["all"]; c.right == c.rows || 10*c.wrong > c.rows-c.right {
+		t.Errorf("%d rows are wrong without a warm-up, and %d silently with it, want at most a tenth",
+			c.rows-c.right, c.wrong)
 	}
 }

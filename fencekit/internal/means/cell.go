@@ -1,6 +1,7 @@
 package means
 
 import (
+	"math"
 	"slices"
 
 	"fence/fencekit/interval"
@@ -14,7 +15,7 @@ type Cell struct {
 	Scale        float64 // if not 0, converts the results to the unit of the column
 	Most         float64 // if not 0, caps the upper limit of an estimate that is not above it
 	// Unseen, if not 0, lets the limits allow for 3/n runs in which the value is 0, or larger by Unseen. For a Share,
-	// it is 1 in those.
+	// it is 1 in those. It is infinite if no bound is known: the limits then follow from the events, if there are any.
 	Unseen float64
 	Values Sums
 	Ratios Ratios // takes the place of Values if it has any run
@@ -22,6 +23,10 @@ type Cell struct {
 
 // Interval returns the estimate with its limits.
 func (c *Cell) Interval(level float64) interval.Interval {
+	isUnbounded := math.IsInf(c.Unseen, 1)
+	if c.IsDifference && isUnbounded && c.Values.IsAllZero() {
+		return interval.Interval{Low: math.NaN(), High: math.NaN(), N: c.Values.N}
+	}
 	if c.IsDifference {
 		return (&Pairs{differences: c.Values}).Difference(c.Kind, level)
 	}
@@ -32,7 +37,10 @@ func (c *Cell) Interval(level float64) interval.Interval {
 	if c.Most > 0 && !(v.Estimate > c.Most) {
 		v.High = min(v.High, c.Most)
 	}
-	if room := c.Unseen; room > 0 {
+	if isUnbounded && v.Estimate == 0 {
+		v.High = math.NaN()
+	}
+	if room := c.Unseen; room > 0 && !isUnbounded {
 		if c.Kind == Share {
 			room = 1 - v.Estimate
 		}

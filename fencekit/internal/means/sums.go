@@ -79,6 +79,9 @@ type exceptions struct {
 // has ties by chance.
 const fewestUsual = 10
 
+// IsAllZero reports whether there are values, and all are 0.
+func (s *Sums) IsAllZero() bool { return s.N > 0 && s.zeros == s.N }
+
 // mostlyZero reports whether at least half of the values are 0.
 func (s *Sums) mostlyZero() bool { return 2*s.zeros >= s.N }
 

@@ -33,7 +33,7 @@ func (b *builder) estimates(c frame.Column, per float64) []estimate {
 
 // intervalCells writes a column with the limits of the column measure, which for a total is its rate per trial.
 func (b *builder) intervalCells(c frame.Column, label rowinfo.Label, measure string) []string {
-	estimates, isTotal := b.estimates(c, label.Per), measure != c.Name
+	estimates, isTotal := b.estimates(c, label.Per), measure != c.Name || c.Role().Kind == frame.RoleTotal
 	n := decimal
 	if !isTotal {
 		n = notationOf(sliceutil.Map(estimates, estimate.size))

@@ -19,7 +19,7 @@ const abortsPerTrial = "aborted_per_trial"
 var unpaired = evidence.Caveat{
 	Kind:   evidence.Unpaired,
 	Fact:   "the correlation with the baseline is unknown, so the limits are wider than those of paired trials",
-	Remedy: "only plain sweeps of the lease model with versus record it; select the column from their whole result",
+	Remedy: "only plain sweeps of the lease model record it; select the column from their whole result",
 }
 
 // compared returns the measure of a name that ends in _diff or _ratio, and any other name as it is.
@@ -101,12 +101,15 @@ func recorded(f frame.Frame, kind, text string) []float64 {
 func withAbortsPerTrial(f frame.Frame) (frame.Frame, error) {
 	totals, meanSquares := cellsOf(f, "aborted", "trials"), recorded(f, evidence.MeanSquare, "")
 	if totals == nil || slices.ContainsFunc(meanSquares, math.IsNaN) {
-		return f, errors.New("it needs the whole result of a sweep with versus, plain sampling and no unfinished " +
-			"holds; otherwise use abort_pct, abort_pct_diff or abort_pct_ratio")
+		return f, errors.New("it needs the whole result of a sweep with a baseline, plain sampling and no " +
+			"unfinished holds; otherwise use abort_pct, abort_pct_diff or abort_pct_ratio")
 	}
-	means := make([]estimate, f.Rows())
+	means, shares := make([]estimate, f.Rows()), cellsOf(f, "abort_pct_high", "sent")
 	for row, trials := range totals[1] {
 		v := interval.Rate(totals[0][row], math.Round(meanSquares[row]*trials), int(trials), fencekit.Level)
+		if shares != nil && v.Estimate == 0 { // the limit of the share allows for clusters
+			v.High = max(v.High, shares[0][row]/100*shares[1][row]/trials)
+		}
 		means[row] = estimate{v.Estimate, max(0, v.Low), v.High}
 	}
 	like := frame.Column{Name: abortsPerTrial, Meta: frame.Meta{Unit: "writes per trial",

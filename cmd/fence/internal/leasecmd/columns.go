@@ -81,10 +81,10 @@ or writes that are not in the share. For a difference, they are the events that 
 "go doc fence/fencekit/interval" has the details and the measured coverage. Your own metrics and the measures of
 families follow the rule in "go doc fence/fencekit/frame.Mean".
 
-If something happened in none of n trials, its upper limit is 3/n (the rule of three). For a share of writes, the limit
-is one write in each of 3 trials: with no abort among 12,000 writes, abort_pct_high is 0.025 %. The same width
-applies below a share of writes of 100 %, and on both sides of a difference where no trial differed. If events come in
-clusters, these limits are too narrow by the size of a cluster. A time that is always 0 has no upper limit.
+If something happened in none of n trials, its upper limit is 3m/n, where m is --writes: the rule of three, for a fault
+that affects a whole hold. With m = 1 and no abort among 12,000 writes, abort_pct_high is 0.025 %. The same width
+applies below a share of writes of 100 %, and on both sides of a difference where no trial differed.
+A time that is always 0 has no upper limit, and neither has a count of writes in the family locks.
 Screens, tables and pictures show an exact 0 for an impossible event, such as work_destroyed under fencing. CSV and JSON
 keep its upper limit.
 `

@@ -1,9 +1,12 @@
 package leasecmd_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	. "fence/cmd/fence/internal/clitest"
+	"fence/fencekit/frame"
 )
 
 // Version 0.7.0 wrote the files with these commands, and cut the holds by default.
@@ -20,8 +23,25 @@ func TestReleasedNumbersComeWithEndCut(t *testing.T) {
 		"trials":   "trials --trials 3",
 	} {
 		got := MustRun(t, Words(line+" --end cut -f csv")...)
-		if want := ReadFile(t, "testdata/released/0.7.0/"+name+".csv"); got != want {
+		want := ReadFile(t, "testdata/released/0.7.0/"+name+".csv")
+		if name == "rmw" { // with several writes in a hold, the limits of unseen events were too low
+			got, want = withoutLimits(got), withoutLimits(want)
+		}
+		if got != want {
 			t.Errorf("%s: got\n%s\nwant\n%s", line, got, want)
 		}
 	}
+}
+
+// withoutLimits returns a CSV text without its columns of confidence limits.
+func withoutLimits(text string) string {
+	f := frame.Must(frame.ReadCSV(strings.NewReader(text)))
+	limits := slices.DeleteFunc(f.Columns(), func(name string) bool {
+		return !strings.HasSuffix(name, "_low") && !strings.HasSuffix(name, "_high")
+	})
+	var kept strings.Builder
+	if err := frame.Must(f.Drop(limits...)).WriteCSV(&kept); err != nil {
+		panic(err)
+	}
+	return kept.String()
 }
