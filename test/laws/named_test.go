@@ -2,6 +2,7 @@ package laws
 
 import (
 	"maps"
+	"math"
 	"math/rand/v2"
 	"regexp"
 	"slices"
