@@ -16,8 +16,8 @@ import (
 type Axis struct {
 	Name   string   // the name of one of the Parameters, or seed
 	Values []string // each may be an expression, as for [Experiment.Set]
-	// Rated applies to an axis of the parameter pause. If it is true, a value that is a recording with a known pause
-	// rate also sets pause-rate to that rate.
+	// Rated applies to an axis of the parameter pause. If it is true, a value that is a recording also sets
+	// pause-rate to its rate, and is an error without one.
 	Rated bool
 }
 
@@ -120,8 +120,8 @@ func (x Axis) spread(experiments []Experiment) ([]Experiment, error) {
 			}
 			if x.Rated && x.Name == "pause" {
 				e.Params.PauseRate = rate
-				if own := e.Params.Pause.Rate(); own > 0 && e.bindings.templates["pause"] == nil {
-					e.Params.PauseRate = own
+				if err := UseRecordedRate(&e.Params); err != nil {
+					errs = append(errs, pkg.Errorf("%w", err))
 				}
 			}
 			value := x.cell(&e)

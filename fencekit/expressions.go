@@ -8,7 +8,9 @@ import (
 	"strconv"
 	"strings"
 
+	"fence/fencekit/dist"
 	"fence/fencekit/lease"
+	"fence/fencekit/recordings"
 	"fence/internal/expr"
 	"fence/internal/input/duration"
 	"fence/internal/sliceutil"
@@ -20,6 +22,7 @@ import (
 type bindings struct {
 	texts     map[string]string         // by name: each expression, and each value of an own parameter
 	templates map[string]*expr.Template // by name: the parsed expressions
+	files     map[string]dist.Source    // the recordings that they name, by fileKey
 	own       map[string]string         // the evaluated own parameters
 	err       error                     // of the last evaluation
 }
@@ -85,7 +88,7 @@ func (e *Experiment) Get(name string) (string, error) {
 // isComputed reports whether text is no literal value of the parameter, and looks like an expression.
 func (a Parameter) isComputed(text string) bool {
 	isNumeric := a.Kind == kindDuration || a.Kind == kindDist || a.Kind == kindNumber || a.Kind == kindWhole
-	if !isNumeric || !expr.Contains(text) || strings.Contains(text, "file(") || strings.Contains(text, "..") {
+	if !isNumeric || !expr.Contains(text) || strings.Contains(text, "..") && expr.Files(text) == nil {
 		return false
 	}
 	return a.set(new(lease.Params), strings.TrimSpace(text), nil) != nil
@@ -111,11 +114,50 @@ func (e *Experiment) assign(name, text string) error {
 		}
 		if template != nil {
 			e.bindings.bind(name, text, template)
-			return nil
+			return e.readFiles(a, text)
 		}
 	}
 	e.bindings.unbind(name)
 	return a.Set(&e.Params, text)
+}
+
+// readFiles reads the recordings of an expression once, for all its evaluations. Until the first of those, a scaled
+// recording has the factor 1, so that its rate is known.
+func (e *Experiment) readFiles(a Parameter, text string) error {
+	if a.law == nil {
+		return nil
+	}
+	*a.law(&e.Params) = dist.Dist{}
+	parser := recordings.ParserFor(a.Name, openFile)
+	read := parser.Read
+	parser.Read = func(name, column string) (dist.Source, error) {
+		s, err := read(name, column)
+		e.bindings.files = withEntry(e.bindings.files, fileKey(a, name, column), s)
+		return s, err
+	}
+	for _, call := range expr.Files(text) {
+		d, err := parser.Parse(call)
+		if err != nil {
+			return parameterError(a.Name, text, err)
+		}
+		if strings.HasPrefix(text, call) {
+			*a.law(&e.Params) = d
+		}
+	}
+	return nil
+}
+
+func fileKey(a Parameter, name, column string) string { return a.Name + "\n" + name + "\n" + column }
+
+// store sets a parameter to the result of its expression.
+func (e *Experiment) store(a Parameter, value string) (err error) {
+	if a.law == nil {
+		return a.set(&e.Params, value, nil)
+	}
+	parser := recordings.ParserFor(a.Name, nil)
+	parser.Read = func(name, column string) (dist.Source, error) { return e.bindings.files[fileKey(a, name, column)], nil }
+	*a.law(&e.Params), err = parser.Parse(value)
+	return err
 }
 
 func (e *Experiment) assignOwn(name, text string) error {
@@ -200,7 +242,7 @@ func (e *Experiment) evaluate() {
 		if a, notBuiltIn := LookupParameter(name); notBuiltIn != nil {
 			own[name], err = e.checkOwn(name, value)
 		} else {
-			err = a.set(&e.Params, value, nil)
+			err = e.store(a, value)
 		}
 		if err != nil {
 			b.err = parameterError(name, b.texts[name], fmt.Errorf("is %s, but %w", value, err))
@@ -214,6 +256,13 @@ func (e *Experiment) evaluate() {
 func (e *Experiment) validateParams() error {
 	if e.bindings.err != nil {
 		return e.bindings.err
+	}
+	givesRate := e.gives("pause-p") || e.Params.IsFiled("pause-p") || e.Params.PauseP != published().PauseP ||
+		e.Params.PauseRate > 0
+	if e.lacksRate && !givesRate {
+		if err := UseRecordedRate(new(e.Params)); err != nil {
+			return pkg.Errorf("%w", err)
+		}
 	}
 	err := e.Params.Validate()
 	if err == nil {

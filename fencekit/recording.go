@@ -1,34 +1,54 @@
 package fencekit
 
 import (
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
+	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/recordings"
+	"fence/internal/input/duration"
 	"fence/internal/input/filename"
 )
 
-// Recorded reads a recording of pauses and returns a frame with the column pause_ms and one row per pause, in file
-// order. The path is a file name, or has the syntax of the pause parameter: file(pauses.csv) or
-// file(pauses.csv,pause_ms). The caption gives the number of pauses and their rate. If the file does not exist, the
-// error gives the path that was tried.
+// Recorded reads a recording of pauses and returns its [PauseTable]. The path is a file name, or has the syntax of the
+// pause parameter: file(pauses.csv) or file(pauses.csv,pause_ms). The caption gives the number of pauses and their
+// rate. If the file does not exist, the error gives the path that was tried.
 func Recorded(path string) (frame.Frame, error) {
-	r, remarks, err := recordings.Load(path, openFile, 0)
+	r, err := recordings.Load(path, openFile, 0)
 	if err != nil {
 		return frame.Frame{}, pkg.Errorf("recording: %w", err)
 	}
-	column := frame.ColumnOf("pause_ms", r.Durations, func(d time.Duration) float64 { return milliseconds(float64(d)) })
-	f := frame.Must(frame.New(column.WithMeta(frame.Meta{Unit: "ms", Meaning: "how long a thread was stopped"})))
 	caption := fmt.Sprintf("%s pauses of %s", grouped(len(r.Durations)), filename.Recorded(r.Name))
 	if rate := r.Rate(); rate > 0 {
 		caption += fmt.Sprintf(", %.4g per second of running time", rate)
 	} else {
 		caption += ", which does not say how long the recording lasted"
 	}
-	return f.WithCaption(strings.Join(append([]string{caption}, remarks...), "; ")), nil
+	return PauseTable(r).WithCaption(strings.TrimSuffix(caption+"; "+r.Remark, "; ")), nil
+}
+
+// PauseTable returns a row for each pause of a recording, with the column pause_ms. If the recording has them, the
+// columns time or time_s, and host follow.
+func PauseTable(r dist.Source) frame.Frame {
+	lengths := frame.ColumnOf("pause_ms", r.Durations, func(d time.Duration) float64 { return milliseconds(float64(d)) })
+	columns := []frame.Column{lengths.WithMeta(frame.Meta{Unit: "ms", Meaning: "how long a thread was stopped"})}
+	const longestUptime, began = 10 * duration.Year, "when the pause began"
+	if r.Starts != nil && slices.Min(r.Starts) > longestUptime {
+		date := func(at time.Duration) string { return time.Unix(0, int64(at)).UTC().Format("2006-01-02T15:04:05.000Z") }
+		columns = append(columns, frame.ColumnOf("time", r.Starts, date).WithMeta(frame.Meta{Meaning: began}))
+	} else if r.Starts != nil {
+		seconds := frame.ColumnOf("time_s", r.Starts, time.Duration.Seconds)
+		columns = append(columns, seconds.WithMeta(frame.Meta{Unit: "s", Meaning: began}))
+	}
+	if r.Hosts != nil {
+		columns = append(columns, frame.Strings("host", r.Hosts))
+	}
+	return frame.Must(frame.New(columns...))
 }
 
 // Remarks returns the assumptions that were made while reading the recordings that the parameter uses in p.
@@ -40,44 +60,36 @@ func (a Parameter) Remarks(p *lease.Params) []string {
 }
 
 // RateOf describes how often pauses occur when their lengths come from a recording. rate is the setting in effect, such
-// as "pause-rate = 0.02", and which is its origin: "recorded", "given" or "published". Both are empty if p.Pause uses
-// no recording.
+// as "pause-rate = 0.02", and which is its origin: "recorded" or "given". Both are empty if p.Pause uses no recording.
 func RateOf(p *lease.Params) (rate, which string) {
-	rate, which = fmt.Sprintf("pause-rate = %.4g", p.PauseRate), "given"
 	switch {
 	case p.Pause.Recordings() == nil:
 		return "", ""
-	case p.PauseRate > 0 && p.PauseRate == p.Pause.Rate():
-		which = "recorded"
 	case p.PauseRate == 0:
-		rate = fmt.Sprintf("pause-p = %v", p.PauseP)
-		if p.PauseP == lease.Default().PauseP {
-			which = "published"
-		}
+		return fmt.Sprintf("pause-p = %v", p.PauseP), "given"
+	case p.PauseRate == p.Pause.Rate():
+		return fmt.Sprintf("pause-rate = %.4g", p.PauseRate), "recorded"
 	}
-	return rate, which
+	return fmt.Sprintf("pause-rate = %.4g", p.PauseRate), "given"
 }
 
-// rateForCaption is like [RateOf], but calls the default rate "default", because the essay published no parameters.
-func rateForCaption(p *lease.Params) (rate, which string) {
-	rate, which = RateOf(p)
-	if which == "published" {
-		which = "default"
-	}
-	return rate, which
-}
+// ErrNoRate is the error for recorded pauses of which nothing says how often they come.
+var ErrNoRate = errors.New("give pause-p or pause-rate")
 
-// Unrated returns a warning if p.Pause uses a recording that does not provide a pause rate. The warning names the rate
-// that is used instead and explains how to supply one. Otherwise Unrated returns "".
-func Unrated(p *lease.Params) string {
-	rate, which := RateOf(p)
-	switch {
-	case which == "" || p.Pause.Rate() > 0:
-		return ""
-	case strings.HasPrefix(p.Pause.String(), "file("):
-		return fmt.Sprintf("%s still applies: %v does not say how long the recording lasted; "+
-			"add a line such as \"# recorded: 600s\" to it, or set the parameter pause-rate", rate, p.Pause)
+// UseRecordedRate sets the rate of pauses to that of their recording, if they come from one. The error is an
+// [ErrNoRate].
+func UseRecordedRate(p *lease.Params) error {
+	text := filename.RecordedIn(p.Pause.String())
+	switch recorded := p.Pause.Recordings(); {
+	case p.Pause.Rate() > 0:
+		p.PauseRate = p.Pause.Rate()
+	case recorded == nil:
+	case strings.HasPrefix(text, "mix("):
+		return fmt.Errorf("pause = %s: a recording inside a mixture does not say how often pauses come; %w", text,
+			ErrNoRate)
+	default:
+		return fmt.Errorf("pause = %s: the file does not say how long the recording lasted, so the rate of pauses is "+
+			"unknown; add a line such as \"# recorded: 24h\" to it, or %w", text, ErrNoRate)
 	}
-	return rate + " still applies: a recording inside a mixture does not set the pause rate; " +
-		"use the parameter pause-rate"
+	return nil
 }

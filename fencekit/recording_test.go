@@ -2,6 +2,7 @@ package fencekit_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log"
 	"os"
@@ -22,9 +23,10 @@ func ExampleRecorded() {
 	err = e.Set("pause", "file(../data/pauses.csv)")
 	fmt.Printf("%.4g a second, %v\n", e.Params.PauseRate, err)
 	// Output:
-	// column    count  median   max
-	// pause_ms   1737    7.85  1496
-	// 18.83 a second, <nil>
+	// column    count  median    max
+	// pause_ms    308   22.92   3634
+	// time_s      308   65.97  119.7
+	// 3.8 a second, <nil>
 }
 
 func TestSetIsAsAParameterFileHasIt(t *testing.T) {
@@ -99,14 +101,8 @@ func TestCaptionsSayWhichRateOfPausesIsUsed(t *testing.T) {
 	for _, c := range []struct{ set, want string }{
 		{"pause file(rated.csv)",
 			"used pause-rate 0.02, pause file(rated.csv,pause_ms). The trials have pauses. The rate of pauses is the recorded one; "},
-		{"pause file(bare.csv)",
-			"used pause-p 0.29, pause file(bare.csv,pause_ms). The trials have pauses. The rate of pauses is the default one; "},
-		{"pause file(bare.csv) pause-rate 0.5",
-			"used pause-rate 0.5, pause file(bare.csv,pause_ms). The trials have pauses. The rate of pauses is the given one; "},
-		{"pause file(rated.csv) pause-rate 0 pause-p 0.5",
-			"used pause-p 0.5, pause file(rated.csv,pause_ms). The trials have pauses. The rate of pauses is the given one; "},
-		{"pause mix(1:file(rated.csv))",
-			"used pause-p 0.29, pause mix(1:file(rated.csv,pause_ms)). The trials have pauses. The rate of pauses is the default one; "},
+		{"pause file(bare.csv) pause-rate 0.5", "used pause-rate 0.5, pause file(bare.csv,pause_ms). "},
+		{"pause file(rated.csv) pause-rate 0 pause-p 0.5", "used pause-p 0.5, pause file(rated.csv,pause_ms). "},
 		{"pause uniform(1s,2s)", "used pause uniform(1s,2s). The trials have pauses; fence"},
 	} {
 		e := fencekit.New()
@@ -125,16 +121,16 @@ func TestGridsSayWhichRateOfPausesIsUsed(t *testing.T) {
 	recordings(t)
 	e := fencekit.New()
 	e.Trials = 1
-	files := fencekit.Axis{Name: "pause", Values: []string{"file(rated.csv)", "file(bare.csv)"}, Rated: true}
+	files := fencekit.Axis{Name: "pause", Values: []string{"file(rated.csv)", "file(rated.csv)*2"}, Rated: true}
 	for _, c := range []struct {
 		axes []fencekit.Axis
 		want string
 	}{
 		{[]fencekit.Axis{files}, "The rows use pause-rate 0.02 with file(rated.csv,pause_ms), " +
-			"default pause-p = 0.29 with file(bare.csv,pause_ms); fence"},
+			"0.02 with file(rated.csv,pause_ms)*2; fence"},
 		{[]fencekit.Axis{{Name: "pause", Values: files.Values[:1]}},
-			"The rows use default pause-p = 0.29 with file(rated.csv,pause_ms); fence"},
-		{[]fencekit.Axis{files, {Name: "pause-p", Values: []string{"0", "1"}}}, "pause-p (0, 1). Holds are counted after"},
+			"The rows use pause-p = 0.29 with file(rated.csv,pause_ms); fence"},
+		{[]fencekit.Axis{files, {Name: "pause-p", Values: []string{"0", "1"}}}, "pause-p (0, 1); fence"},
 	} {
 		f, err := fencekit.Grid(context.Background(), e, c.axes...)
 		if err != nil || !strings.Contains(f.Caption(), c.want) {
@@ -143,6 +139,9 @@ func TestGridsSayWhichRateOfPausesIsUsed(t *testing.T) {
 	}
 	if err := e.Set("pause", "file(bare.csv)"); err != nil {
 		t.Fatal(err)
+	}
+	if err := e.Validate(); !errors.Is(err, fencekit.ErrNoRate) {
+		t.Errorf("without a rate: got %v", err)
 	}
 	f, err := fencekit.Grid(context.Background(), e, fencekit.Axis{Name: "pause-rate", Values: []string{"1", "2"}})
 	if got := f.Caption(); err != nil || strings.Contains(got, "pause-p") || strings.Contains(got, "the rate") {
@@ -169,10 +168,9 @@ func TestSetRemarksWhatARecordingLeavesOpen(t *testing.T) {
 		}
 	}
 	got := said.String()
-	if strings.Count(got, "\n") != 3 || !strings.Contains(got, "/two.csv,gc_ms) still applies "+
+	if strings.Count(got, "\n") != 2 || !strings.Contains(got, "/two.csv,gc_ms) still applies "+
 		"with pause = 3s; ") || !strings.Contains(got,
-		"/two.csv has several columns that may hold durations: pause_ms is used") ||
-		!strings.Contains(got, "/bare.csv,pause_ms) does not say how long") {
+		"/two.csv has several columns that may hold durations: pause_ms is used") {
 		t.Errorf("got\n%s", got)
 	}
 }

@@ -112,7 +112,7 @@ func TestAnInputIsProtectedHoweverItIsNamed(t *testing.T) {
 		compare + "--pause file(year.csv) -o hard.csv",
 		compare + "--pause file(year.csv) -o soft.csv",
 		compare + "--pause file(soft.csv,pause_ms) -oyear.csv",
-		compare + "--pause mix(0.5:5ms,0.5:file(year.csv)) --output=year.csv",
+		compare + "--pause-p 0.1 --pause mix(0.5:5ms,0.5:file(year.csv)) --output=year.csv",
 		compare + "--pause file(x.csv.meta.json) -o x.csv",
 		compare + "--pause file(x.svg.txt) -o x.svg",
 		compare + "--params sub/p.yaml -o sub/rec.csv",

@@ -442,27 +442,32 @@ func (d Dist) Max() time.Duration {
 	panic("dist: Max: " + d.String() + " is a share; resolve it with Of first")
 }
 
-// Recordings returns the recordings that d draws from: its own, or those of its parts. Their durations are not to be changed.
-func (d Dist) Recordings() (out []Recording) {
+// Sources returns what d draws from: its own recording, or those of its parts. Their slices are not to be changed.
+func (d Dist) Sources() (out []Source) {
 	if d.kind == empirical {
-		return []Recording{d.rec.Recording}
+		return []Source{*d.rec}
 	}
 	if d.mix != nil {
 		for _, c := range d.mix.parts {
-			out = append(out, c.of.Recordings()...)
+			out = append(out, c.of.Sources()...)
 		}
+	}
+	return out
+}
+
+// Recordings returns the recordings of [Dist.Sources].
+func (d Dist) Recordings() (out []Recording) {
+	for _, s := range d.Sources() {
+		out = append(out, s.Recording)
 	}
 	return out
 }
 
 // Remarks says what was assumed in reading the recordings that d draws from, and what may be wrong about them.
 func (d Dist) Remarks() (out []string) {
-	if d.kind == empirical && d.rec.Remark != "" {
-		return []string{d.rec.Remark}
-	}
-	if d.mix != nil {
-		for _, c := range d.mix.parts {
-			out = append(out, c.of.Remarks()...)
+	for _, s := range d.Sources() {
+		if s.Remark != "" {
+			out = append(out, s.Remark)
 		}
 	}
 	return out
@@ -470,13 +475,8 @@ func (d Dist) Remarks() (out []string) {
 
 // Omitted returns what was passed over in reading the recordings that d draws from.
 func (d Dist) Omitted() (out []Omission) {
-	if d.kind == empirical {
-		return slices.Clone(d.rec.Omitted)
-	}
-	if d.mix != nil {
-		for _, c := range d.mix.parts {
-			out = append(out, c.of.Omitted()...)
-		}
+	for _, s := range d.Sources() {
+		out = append(out, s.Omitted...)
 	}
 	return out
 }

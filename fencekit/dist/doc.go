@@ -15,6 +15,7 @@
 //	file(pauses.csv)            one of the durations in the file, all equally likely; see ReadRecording
 //	file(pauses.csv,pause_ms)   the same, from a named column
 //	forward(A)                  forward clock steps of size A; see Parser
+//	file(pauses.csv)*2          any of the forms with brackets, twice as long; / divides
 //
 // A distribution with unitless numbers, such as uniform(0.13,0.95), gives shares instead of durations. [Dist.Of]
 // converts it to durations once the unit, such as the lease, is known.

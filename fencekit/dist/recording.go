@@ -12,7 +12,8 @@ import (
 	"fence/internal/usererr"
 )
 
-// A Recording is a column of durations read from a file, in the file's order.
+// A Recording is a series of durations read from a file. They are in the order of time if that is known, one host after
+// another, and otherwise in the file's order.
 type Recording struct {
 	Name      string          // of the file, as it was given
 	Column    string          // as the header has it; empty when it has none
@@ -60,7 +61,7 @@ func ReadRecording(r io.Reader, name, column string) (Recording, error) {
 	return rec.Recording, nil
 }
 
-// ReadTable is [ReadRecording] for a [Parser]: it keeps the remark.
+// ReadTable is like [ReadRecording], but keeps the remark.
 func ReadTable(r io.Reader, name, column string) (Source, error) {
 	rec := Recording{Name: name}
 	t, err := durationtable.Read(r, name,

@@ -13,35 +13,48 @@ type Source struct {
 	Remark  string          // what was assumed in reading it
 	Steps   []time.Duration // the durations with their signs, if they are clock steps that have directions
 	Omitted []Omission      // what the file may say about durations that are not among these
+
+	// Starts says when each duration began, as a time since 1970 or since the start of its process. It is nil unless all
+	// are known. Only the starts of one host can be compared, and a factor does not change them.
+	Starts []time.Duration
+	// Hosts names the host or process of each duration. It is nil unless the file has several.
+	Hosts []string
+
+	unscaled *Source // nil unless the durations were multiplied by factor
+	factor   float64
 }
 
 // A Parser reads the text form with other files than tables, or for clock steps. Package recordings has the usual ones.
 type Parser struct {
-	// Open opens the files that the text names. If it is nil, naming one is an error.
-	Open func(name string) (io.ReadCloser, error)
-	// Read reads an open file. Nil means [ReadTable].
-	Read func(r io.Reader, name, column string) (Source, error)
+	// Read reads a file that the text names. If it is nil, naming one is an error.
+	Read func(name, column string) (Source, error)
 	// Steps allows directions. Clock steps go back, except those within forward(…) and those of a Source with signs.
 	Steps bool
 }
 
 // Parse is the function [Parse] with the settings of p.
-func (p Parser) Parse(text string) (Dist, error) {
-	if p.Read == nil {
-		p.Read = ReadTable
+func (p Parser) Parse(text string) (Dist, error) { return (&parser{Parser: p, text: text}).all() }
+
+// tableParser returns a parser for which every file is a table.
+func tableParser(open func(name string) (io.ReadCloser, error)) Parser {
+	if open == nil {
+		return Parser{}
 	}
-	return (&parser{Parser: p, text: text}).all()
+	return Parser{Read: func(name, column string) (Source, error) {
+		f, err := open(name)
+		if err != nil {
+			return Source{}, err
+		}
+		s, err := ReadTable(f, name, column)
+		return s, errors.Join(err, f.Close())
+	}}
 }
 
 func (p *parser) recording(name, column string) (Source, error) {
-	if p.Open == nil {
+	if p.Read == nil {
 		return Source{}, fmt.Errorf("cannot read file %s: reading files is not enabled here", name)
 	}
-	f, err := p.Open(name)
-	if err != nil {
-		return Source{}, err
-	}
-	s, err := p.Read(f, name, column)
+	s, err := p.Read(name, column)
 	switch {
 	case s.Steps != nil && !p.Steps:
 		err = fmt.Errorf("%s holds clock corrections, which are already signed; use it only for the parameter step, "+
@@ -49,5 +62,5 @@ func (p *parser) recording(name, column string) (Source, error) {
 	case p.Steps && s.Column == "jump_ms": // in the tables of "fence clock" a positive jump goes forward
 		s.Remark = name + ": the values of jump_ms count as steps back; if they went forward, write forward(file(...))"
 	}
-	return s, errors.Join(err, f.Close())
+	return s, err
 }

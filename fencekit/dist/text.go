@@ -39,7 +39,7 @@ func openFile(name string) (io.ReadCloser, error) { return infile.Open(name) }
 
 // ParseWith is Parse with another way to open files; where open is nil, a text that names a file is an error.
 func ParseWith(text string, open func(name string) (io.ReadCloser, error)) (Dist, error) {
-	return Parser{Open: open}.Parse(text)
+	return tableParser(open).Parse(text)
 }
 
 func (p *parser) all() (Dist, error) {
@@ -79,7 +79,11 @@ func (d Dist) String() string {
 	case weibull, weibull | share:
 		return "weibull(" + first + "," + numberText(d.y) + ")"
 	case empirical:
-		return durationtable.FileText(d.rec.Name, d.rec.Column)
+		text := durationtable.FileText(d.rec.Name, d.rec.Column)
+		if d.rec.unscaled != nil {
+			text += "*" + numberText(d.rec.factor)
+		}
+		return text
 	}
 	parts := sliceutil.Map(d.mix.parts, func(c choice) string { return numberText(c.weight) + ":" + c.of.String() })
 	return "mix(" + strings.Join(parts, ",") + ")"
@@ -185,6 +189,9 @@ func (p *parser) dist() (d Dist) {
 			return d
 		}
 	}
+	if name := strings.TrimSpace(p.text); p.pos == 0 && filename.HasExtension(name) {
+		p.fail(0, "this is not a distribution; to draw from a file, write %s", durationtable.FileText(name, ""))
+	}
 	word, at := p.word("a duration such as 5ms, a share such as 0.5, or one of " + known)
 	if p.err != nil {
 		return d
@@ -197,7 +204,7 @@ func (p *parser) dist() (d Dist) {
 	d, err := p.call(word)
 	p.check(at, err)
 	p.expect(')', "the last argument of "+word)
-	return d
+	return p.scale(d)
 }
 
 const known = "uniform, exp, lognormal, pareto, weibull, mix, file"

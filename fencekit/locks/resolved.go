@@ -27,7 +27,7 @@ func (n nodeKnobs) value(knob string) string { return cmp.Or(n.own(knob), n.all[
 
 // mean returns the mean duration of a knob, or 0 if a function decides it.
 func (n nodeKnobs) mean(knob string) time.Duration {
-	d, err := recordings.Parse(n.value(knob))
+	d, err := recordings.ParserFor(knob, recordings.Open).Parse(n.value(knob))
 	if err != nil {
 		return 0
 	}

@@ -31,7 +31,7 @@ var worldKnobs = []Knob{
 
 // Dist returns the value of a knob that is a distribution of durations.
 func (s Setting) Dist(knob string) (dist.Dist, error) {
-	d, err := recordings.Parse(s.Text(knob))
+	d, err := recordings.ParserFor(knob, recordings.Open).Parse(s.Text(knob))
 	if err == nil && d.IsShare() {
 		err = fmt.Errorf("%s: must be a duration with a unit", s.Text(knob))
 	}

@@ -4,9 +4,9 @@
 // chrony or ntpd. The format is recognised from the lines; any other file is read as a table.
 //
 // Start with [Parse], which turns file(X) into a distribution to draw from. [dist.Dist.Remarks] then says what was
-// read, assumed and left out. [LoadPauses] and [LoadOutages] also keep the order and the times of the stops, and also
-// read etcd's log and Prometheus histograms. For tables alone there is [dist.Parse], and fencekit.Recorded returns a
-// recording as a frame.
+// read, assumed and left out. [LoadPauses] and [LoadOutages] use the same reader, but keep each single stop, and also
+// read etcd's log and Prometheus histograms. For tables alone there is [dist.Parse], and study.Read returns a
+// recording as a table.
 //
 // A runtime logs only the pauses that it causes, so its log misses those of the machine. If a line or a column suggests
 // a stop that was not counted, [Stops.Omitted] and [dist.Dist.Omitted] list it.
@@ -58,6 +58,8 @@
 //     concurrent processes cannot be separated, advise reports that, and does not say that the lease holds.
 //
 // # Times of pauses
+//
+// Pauses of one process with less than [MinGap] between them count as one, which includes the gaps.
 //
 // A stamp marks the end of a pause, but the start in gctrace and in JDK 8's [GC lines. Safepoints of JDK 13 and later
 // take their gaps from "Time since last", and from the stamps where lines were filtered out. Pause monitors and etcd

@@ -33,7 +33,7 @@ func TestAWrappedLogIsReadAsTheBareOne(t *testing.T) {
 		return fmt.Sprintf("%v %v", s, err)
 	}
 	steps := func(text string) string {
-		s, err := request{steps: true}.read(strings.NewReader(text), "a", "")
+		s, err := ParserFor("step", holding(text)).Read("a", "")
 		return fmt.Sprintf("%v %v %v", s.Steps, s.Durations, err)
 	}
 	const young = "[info][gc] GC(0) Pause Young (Normal) (G1 Evacuation Pause) 9M->3M(20M) 1500.000ms"

@@ -39,7 +39,7 @@ func TestHiccupsAreThePausesThatWereRecorded(t *testing.T) {
 		for range 1 + seed%20 {
 			want = append(want, law.Draw(&s))
 		}
-		r, _, err := Load("a.hlog", holding(hiccupLog(t, time.Millisecond, want...)), 0)
+		r, err := Load("a.hlog", holding(hiccupLog(t, time.Millisecond, want...)), 0)
 		slices.Sort(want)
 		slices.Sort(r.Durations)
 		if err != nil || !slices.EqualFunc(r.Durations, want, func(a, b time.Duration) bool { return a <= b+b/100 && a >= b-b/20 }) {
@@ -79,9 +79,9 @@ func TestHugeCountsKeepTheirShares(t *testing.T) {
 	h := hdr.New(1, 1e9, 3)
 	h.RecordValues(100, 3e12)
 	h.RecordValues(900, 1e12)
-	r, remarks, err := Load("a.hlog", holding(interval(t, h, time.Hour, 1e6)), 0)
+	r, err := Load("a.hlog", holding(interval(t, h, time.Hour, 1e6)), 0)
 	if err != nil || len(r.Durations) != maxValues || slices.Index(r.Durations, 100) != maxValues/4 ||
-		!strings.Contains(remarks[0], "one value in 4000000") {
-		t.Errorf("got %d values, %v, %v", len(r.Durations), remarks, err)
+		!strings.Contains(r.Remark, "one value in 4000000") {
+		t.Errorf("got %d values, %v, %v", len(r.Durations), r.Remark, err)
 	}
 }

@@ -217,7 +217,8 @@ func (l *logReader) end(recorded time.Duration) error {
 	var failure error
 	for _, p := range l.processes {
 		if len(shown) > 1 && p.shown {
-			p.Name += " (" + p.label(shown) + ")"
+			p.reading.label = p.label(shown)
+			p.Name += " (" + p.reading.label + ")"
 		}
 		var lives []span
 		for _, life := range p.pids { // mostAtOnce does not depend on their order
@@ -355,22 +356,6 @@ func (l *logReader) otherFormats(read []*reading) []dist.Omission {
 		}
 	}
 	return w.omitted
-}
-
-// source returns a log for a distribution, with the durations of all its processes.
-func (r *reading) source() dist.Source {
-	if r.processes == nil {
-		return dist.Source{Recording: r.Recording, Remark: r.said(), Omitted: r.omitted}
-	}
-	s := dist.Source{Recording: dist.Recording{Name: r.Name, Column: r.Column}}
-	for _, p := range r.processes {
-		s.Durations = append(s.Durations, p.Durations...)
-		s.Recorded = arith.Plus(s.Recorded, p.Recorded)
-		s.Omitted = append(s.Omitted, p.omitted...)
-	}
-	s.Remark = fmt.Sprintf("%s has %d processes, whose running times are added together; %s", r.Name, len(r.processes),
-		r.processes[0].said())
-	return s
 }
 
 // pooledStops completes the reading of a log of several processes.

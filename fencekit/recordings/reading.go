@@ -29,6 +29,7 @@ type reading struct {
 	omitted []dist.Omission
 
 	path       string          // of the file or the pattern, where Name also names a process
+	label      string          // of the process, if the file has several
 	host       *hostClock      // of a service's log
 	lifetime   span            // the dates of a runtime's lines
 	lastDate   time.Duration   // of the line before
@@ -36,8 +37,8 @@ type reading struct {
 	dates      []time.Duration // when each of the durations ended, or 0; nil if no line has a date
 	service    source          // of the process, without its id
 	processes  []*reading      // if the log has several
+	steps      []time.Duration // of a time daemon, with their signs
 
-	// The rest is for [Stops].
 	times       durationtable.Stamps // of the durations
 	further     []Stop               // that are no single durations
 	stated      bool                 // Recorded comes from the user
@@ -59,9 +60,16 @@ type file struct {
 	before int
 }
 
-// said joins the remarks about a log.
-func (r *reading) said() string {
-	return r.Name + " is " + r.format.name + ": " + strings.Join(r.remarks, "; ")
+// allRemarks returns the remarks of a reading, each with the name of its file.
+func (r *reading) allRemarks() []string {
+	all, text := slices.Clone(r.doubts), strings.Join(r.remarks, "; ")
+	switch {
+	case r.format != nil:
+		return append(all, r.Name+" is "+r.format.name+": "+text)
+	case r.remarks != nil:
+		return append(all, r.Name+": "+text)
+	}
+	return all
 }
 
 func (r *reading) lineNumbers(lines []int) string {

@@ -17,11 +17,11 @@ func holding(text string) Opener {
 
 // outcome is all that a user learns of a file: durations, running time and remarks, or the error.
 func outcome(text, column string) string {
-	r, remarks, err := Load("file("+strings.TrimSuffix("a.log,"+column, ",")+")", holding(text), 0)
+	r, err := Load("file("+strings.TrimSuffix("a.log,"+column, ",")+")", holding(text), 0)
 	if err != nil {
 		return err.Error()
 	}
-	return fmt.Sprintf("%v in %v: %s", r.Durations, r.Recorded, remarks)
+	return fmt.Sprintf("%v in %v: [%s]", r.Durations, r.Recorded, r.Remark)
 }
 
 const (
@@ -80,9 +80,9 @@ Safepoint "B", Time since last: 2100000000 ns, Reaching safepoint: 9 ns, Leaving
 	{"JVM, no decorators", young[1:], "[4ms] in 0s", ""},
 	{"JVM, restart", "[10.004s]" + young + "[0.005s] Using G1\n[5.009s]" + young, "[4ms 4ms] in 15.005s",
 		"decreases at line 2"},
-	{"JVM, out of order", "[10.008s]" + young + "[10.007s]" + young, "[4ms 4ms] in 10s", ""},
-	{"Go", "took: 0.500: ok\ngc 1 @0.100s 0%: 0.20+39+0.30 ms clock, 1.9+12/17/0+1.9 ms cpu\ngc 2 @5.0s 0%: 0.1GET /\n" +
-		"gc 3 @10.001s 0% (checking for goroutine leaks): 0.10+39+0.40 ms clock, 1.9+12/17/0+1.9 ms cpu (forced)\n",
+	{"JVM, out of order", "[10.008s]" + young + "[10.007s]" + young, "[5ms] in 10s", "leaves 1 of 2"},
+	{"Go", "took: 0.500: ok\ngc 1 @0.100s 0%: 0.20+59+0.30 ms clock, 1.9+12/17/0+1.9 ms cpu\ngc 2 @5.0s 0%: 0.1GET /\n" +
+		"gc 3 @10.001s 0% (checking for goroutine leaks): 0.10+59+0.40 ms clock, 1.9+12/17/0+1.9 ms cpu (forced)\n",
 		"[200µs 300µs 100µs 400µs] in 10s", "damaged: line 3"},
 	{"GCViewer, CSV", exported + "0.5,9,20,0.25,GC; ParNew\n0.75,1,20,0,NONE\n10.25,9,20,5.0E-4,GC\n10.2505,1,20,0,NONE\n",
 		"[250ms 500µs] in 10s", ""},
@@ -169,16 +169,17 @@ func TestColumnsAndRefusals(t *testing.T) {
 
 func TestAHugeLineIsNotReadToItsEnd(t *testing.T) {
 	r := strings.NewReader(strings.Repeat("x", 8*maxLine))
-	if _, err := (request{steps: true}).read(r, "a.log", ""); err == nil || r.Len() == 0 {
+	open := func(string) (io.ReadCloser, error) { return io.NopCloser(r), nil }
+	if _, err := ParseSteps("file(a.log)", open); err == nil || r.Len() == 0 {
 		t.Errorf("got %v with %d bytes left", err, r.Len())
 	}
 }
 
 func TestGivenTimeOverrulesTheFile(t *testing.T) {
 	for _, text := range []string{rotated, "# recorded: 1s\n" + rotated, "# recorded: 1s\npause_ms\n1\n"} {
-		r, remarks, err := Load("a.log", holding(text), time.Hour)
-		if err != nil || r.Recorded != time.Hour || strings.Contains(fmt.Sprint(remarks), "rotated") {
-			t.Errorf("%q: got %v, %v, %v", text, r, remarks, err)
+		r, err := Load("a.log", holding(text), time.Hour)
+		if err != nil || r.Recorded != time.Hour || strings.Contains(r.Remark, "rotated") {
+			t.Errorf("%q: got %v, %v, %v", text, r, r.Remark, err)
 		}
 	}
 }
@@ -189,10 +190,10 @@ func FuzzLoad(f *testing.F) {
 	}
 	f.Add(hiccupLog(f, time.Millisecond, 40*time.Millisecond))
 	f.Fuzz(func(t *testing.T, text string) {
-		r, remarks, err := Load("a.log", holding(text), 0)
+		r, err := Load("a.log", holding(text), 0)
 		if err == nil && (len(r.Durations) == 0 || r.Recorded < 0) || formatOf(formats, text, len(text)) != nil &&
-			strings.Contains(fmt.Sprint(remarks, err), "\x1b") {
-			t.Errorf("got %v, %q, %q", r, remarks, err)
+			strings.Contains(fmt.Sprint(r.Remark, err), "\x1b") {
+			t.Errorf("got %v, %q, %q", r, r.Remark, err)
 		}
 	})
 }
@@ -201,7 +202,7 @@ func BenchmarkLoad(b *testing.B) {
 	text := strings.Repeat("[1.004s][info][gc,heap] GC(0) Eden regions: 24->0(30)\n[1.004s][info][gc]"+young, 10_000)
 	b.SetBytes(int64(len(text)))
 	for b.Loop() {
-		if _, _, err := Load("a.log", holding(text), 0); err != nil {
+		if _, err := Load("a.log", holding(text), 0); err != nil {
 			b.Fatal(err)
 		}
 	}

@@ -3,7 +3,6 @@ package recordings
 import (
 	"errors"
 	"fmt"
-	"io"
 	"math"
 	"slices"
 	"strings"
@@ -50,7 +49,7 @@ const Unbounded time.Duration = math.MaxInt64
 // LoadPauses reads the pauses of one process. File and recorded are as for [Load]. If no file has the name, it may be a pattern such
 // as gc.log*, for the rotated logs of one process. It is an error if neither the file nor recorded gives the time observed.
 func LoadPauses(file string, open Opener, recorded time.Duration) (Stops, error) {
-	return request{role: pauses, recorded: recorded}.stops(file, open)
+	return request{role: pauses, ofProcess: true, recorded: recorded}.stops(file, open)
 }
 
 // LoadOutages is [LoadPauses] for the stalls of a lock service. They may overlap, and there may be none. Recorded, like a line
@@ -64,13 +63,7 @@ func (q request) stops(text string, open Opener) (Stops, error) {
 	if err != nil {
 		return Stops{}, err
 	}
-	r := &reading{Recording: dist.Recording{Name: name, Column: strings.TrimSpace(column)}, role: q.role}
-	from, err := open(name)
-	if err == nil {
-		err = errors.Join(q.readOne(r, from), from.Close())
-	} else if names := filename.Expand(name); names[0] != name {
-		err = q.readAll(r, names, open)
-	}
+	r, err := q.read(name, column, open)
 	if err != nil {
 		return Stops{}, err
 	}
@@ -82,31 +75,18 @@ func (q request) stops(text string, open Opener) (Stops, error) {
 
 // fileAndColumn leaves the syntax of file(X,COLUMN) to package dist, and has it read nothing.
 func fileAndColumn(text string) (name, column string, err error) {
-	_, err = dist.Parser{
-		Open: func(string) (io.ReadCloser, error) { return io.NopCloser(nil), nil },
-		Read: func(_ io.Reader, n, c string) (dist.Source, error) {
-			name, column = n, c
-			return dist.Source{Recording: dist.Recording{Name: n, Durations: []time.Duration{0}}}, nil
-		},
-	}.Parse(filename.AsDist(text))
+	d, err := dist.Parser{Read: func(n, c string) (dist.Source, error) {
+		name, column = n, c
+		return dist.Source{Recording: dist.Recording{Name: n, Durations: []time.Duration{0}}}, nil
+	}}.Parse(filename.AsDist(text))
+	if err == nil && !strings.HasSuffix(d.String(), ")") {
+		err = errors.New("a factor applies only to a distribution that is drawn from, as in fence compare --pause")
+	}
 	return name, column, err
 }
 
-func (q request) readOne(r *reading, from io.Reader) error {
-	from, f, err := q.identify(from, r.Name, r.Column)
-	switch {
-	case err != nil:
-		return err
-	case f == nil:
-		return r.readTable(from, q.recorded)
-	case f == clockFormat:
-		return fmt.Errorf("recording: %s is %s, which records clock corrections; want %s", r.Name, f.name, q.role)
-	}
-	return f.read(r, from, q.recorded)
-}
-
-// stops completes a reading.
-func (r *reading) stops() (Stops, error) {
+// ordered returns the stops of a reading, in the order of time if that is known.
+func (r *reading) ordered() Stops {
 	s := Stops{Name: r.Name, Stops: make([]Stop, len(r.Durations), len(r.Durations)+len(r.further)), Timed: r.times.At != nil}
 	for i, d := range r.Durations {
 		s.Stops[i] = Stop{Least: d, Most: d, Count: 1}
@@ -124,6 +104,12 @@ func (r *reading) stops() (Stops, error) {
 			s.Stops[i].At -= s.Origin
 		}
 	}
+	return s
+}
+
+// stops completes a reading.
+func (r *reading) stops() (Stops, error) {
+	s := r.ordered()
 	var err error
 	if s.Over, err = r.over(s.Stops); err != nil {
 		return Stops{}, err
@@ -131,12 +117,7 @@ func (r *reading) stops() (Stops, error) {
 	r.cautions()
 	s.Doubt = r.doubt(&s)
 	r.compareSpans(&s)
-	s.Omitted = r.omitted
-	if s.Remarks = r.doubts; r.format != nil {
-		s.Remarks = append(s.Remarks, r.said())
-	} else if r.remarks != nil {
-		s.Remarks = append(s.Remarks, r.Name+": "+strings.Join(r.remarks, "; "))
-	}
+	s.Omitted, s.Remarks = r.omitted, r.allRemarks()
 	return s, nil
 }
 

@@ -264,7 +264,8 @@ func TestNoDistributionTakesRowsSingly(t *testing.T) {
 		sampled("job", "21 s", "21 s", "21 s"):          "[21s 21s 21s]",
 	} {
 		r, err := dist.ReadRecording(strings.NewReader(text), "a", "")
-		for _, got := range []string{fmt.Sprint(r.Durations, err), outcome(text, "")} {
+		d, parseErr := ParseWith("file(a)", holding(text))
+		for _, got := range []string{fmt.Sprint(r.Durations, err), fmt.Sprint(d.Recordings(), parseErr)} {
 			if !strings.Contains(got, want) {
 				t.Errorf("%q: got %s, want %s", text, got, want)
 			}

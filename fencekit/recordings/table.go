@@ -18,8 +18,8 @@ import (
 	"fence/internal/usererr"
 )
 
-// readTable reads a table for [Stops], with its counts, buckets and times.
-func (r *reading) readTable(from io.Reader, recorded time.Duration) error {
+// readTable reads a table, with its counts, buckets and times.
+func (r *reading) readTable(from io.Reader, q request) error {
 	buffered := bufio.NewReaderSize(from, 64<<10)
 	start, err := buffered.Peek(buffered.Size())
 	if err != nil && !errors.Is(err, io.EOF) {
@@ -28,14 +28,18 @@ func (r *reading) readTable(from io.Reader, recorded time.Duration) error {
 	head := string(start)
 	t, err := durationtable.Read(buffered, r.Name,
 		durationtable.Options{Column: r.Column, Comment: r.ReadComment, MayBeEmpty: r.role == outages,
-			Pauses: r.role == pauses})
-	if err != nil && logLine.MatchString(head) {
+			Pauses: q.ofProcess})
+	if err != nil && r.role != drawn && logLine.MatchString(head) {
 		err = r.unknownLog(head)
+	}
+	if err == nil && r.role == drawn {
+		t.Durations, err = t.Singly()
+		t.Counts = nil
 	}
 	if err != nil {
 		return usererr.Op("").Errorf("%v%w", usererr.Words{Go: "recording: "}, err)
 	}
-	r.Recorded = cmp.Or(recorded, r.Recorded)
+	r.Column, r.Recorded, r.ofProcess = t.Column, cmp.Or(q.recorded, r.Recorded), q.ofProcess
 	r.stated, r.elapsed, r.requests, r.times = r.Recorded > 0, t.Sampled, t.Requests, t.Stamps
 	r.doubts = slices.DeleteFunc([]string{t.Remark, t.Stamps.Unread}, func(remark string) bool { return remark == "" })
 	for _, o := range t.Omitted {
@@ -53,7 +57,7 @@ func (r *reading) readTable(from io.Reader, recorded time.Duration) error {
 			r.further = append(r.further, Stop{Least: least[i], Most: t.Durations[i], Count: n})
 		}
 	}
-	if t.Sources != nil && r.role == pauses && r.stated {
+	if t.Sources != nil && r.role != outages && !q.jobs && (r.stated || r.role == drawn) {
 		r.splitBySource(t.Sources)
 	}
 	if t.Stamps.Uptimes {
@@ -83,15 +87,18 @@ func (r *reading) unknownLog(head string) error {
 // whether the processes shared the stated time or each ran for all of it.
 func (r *reading) splitBySource(sources []string) {
 	if r.times.At == nil || r.times.Uptimes {
-		r.remark("its rows name several processes, which count as one, since no dates show when each ran")
+		if r.ofProcess && r.stated {
+			r.remark("its rows name several processes, which count as one, since no dates show when each ran")
+		}
 		return
 	}
 	byName := map[string]*reading{}
 	for i, name := range sources {
 		p := byName[name]
 		if p == nil {
-			p = &reading{role: r.role, stated: true, requests: r.requests, times: r.times, service: source{host: name}}
-			p.Name = r.Name + " (" + textfile.Clip(cmp.Or(name, "unnamed")) + ")"
+			p = &reading{role: r.role, stated: true, requests: r.requests, times: r.times, service: source{host: name},
+				ofProcess: r.ofProcess, label: cmp.Or(name, "unnamed")}
+			p.Name = r.Name + " (" + textfile.Clip(p.label) + ")"
 			p.times.At = nil
 			byName[name] = p
 			r.processes = append(r.processes, p)

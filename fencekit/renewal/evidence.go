@@ -12,10 +12,6 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// room is the least time between two stops in which a renewal gets through. A JVM with a full heap ran for 3 to 15 ms between its
-// collections, and its thread that renews got nothing out in seven seconds.
-const room = 50 * time.Millisecond
-
 // A stretch is a time in which no renewal gets through, or several of one length.
 type stretch struct {
 	at, lasts time.Duration
@@ -91,22 +87,11 @@ func isRange(s recordings.Stop) bool { return s.Least != s.Most }
 
 func inYears(d time.Duration) float64 { return float64(d) / float64(Year) }
 
-// stretches joins the stops that leave no room for a renewal between them. Gaps add up where the stops between them are shorter
-// still: a process that is stopped for 2 ms in every 30 renews as ever.
+// stretches joins the stops that leave no room for a renewal between them.
 func stretches(s recordings.Stops, lasts func(*recordings.Stop) time.Duration) *course {
-	all, ahead := make([]stretch, 0, len(s.Stops)), time.Duration(0) // by how much it has lately run more than it stood still
-	for i := range s.Stops {
-		p := &s.Stops[i]
-		next := stretch{p.At, lasts(p), float64(p.Count), 1}
-		if n := len(all); s.Timed && n > 0 {
-			last := &all[n-1]
-			if ahead += max(0, next.at-last.at-last.lasts); ahead < room {
-				last.lasts, last.stops = max(last.lasts, arith.Plus(next.at-last.at, next.lasts)), last.stops+1
-				ahead = max(0, ahead-next.lasts)
-				continue
-			}
-		}
-		all, ahead = append(all, next), 0
+	all := make([]stretch, 0, len(s.Stops))
+	for each := range s.Stretches(lasts) {
+		all = append(all, stretch{each.At, each.Length, float64(each.Count), each.Stops})
 	}
 	return newCourse(all)
 }

@@ -81,8 +81,8 @@ func TestLanesAfterAnInputFileHasChanged(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	before := map[string]string{"r.csv": "pause_ms\n100\n", "p.yaml": "pause: file(r.csv)\n"}
-	after := map[string]string{"r.csv": "pause_ms\n9000\n", "p.yaml": "pause: 9s\n"}
+	before := map[string]string{"r.csv": "# recorded: 5s\npause_ms\n100\n", "p.yaml": "pause: file(r.csv)\n"}
+	after := map[string]string{"r.csv": "# recorded: 5s\npause_ms\n9000\n", "p.yaml": "pause: 9s\n"}
 	for _, c := range []struct{ word, changed string }{
 		{"pause=file(r.csv),1s", "r.csv"}, {"pause=file(r.csv)", "r.csv"},
 		{"params=p.yaml", "r.csv"}, {"params=p.yaml", "p.yaml"},

@@ -141,7 +141,7 @@ func TestPoolingCountsDistinctSeeds(t *testing.T) {
 func TestOnlyPartsOfOneExperimentArePooled(t *testing.T) {
 	const rate = "abort_pct"
 	recorded := func(seed string) Table {
-		return Sweep("pause=file(short.csv)", "postures=check", "trials=20", seed)
+		return Sweep("pause=file(short.csv)", "pause-p=0.29", "postures=check", "trials=20", seed)
 	}
 	recordedSweep(t)
 	before := recorded("seed=1")

@@ -42,6 +42,9 @@ func TestValues(t *testing.T) {
 		"mix(1/k:exp(lease), 0.75:PT5S)":          "mix(0.25:exp(10s), 0.75:PT5S)",
 		"file(lease.csv,pause)":                   "file(lease.csv,pause)",
 		`mix(1:file("a) lease/2.csv"),1:lease/2)`: `mix(1:file("a) lease/2.csv"),1:5s)`,
+		"exp(lease)/2":                            "exp(10s)/2",
+		"file(a (1).csv) * k/8":                   "file(a (1).csv)*0.5",
+		"mix(1:file(k,k)/k)*k":                    "mix(1:file(k,k)*0.25)*4",
 		"lognormal(1e-3s,1.2)":                    "lognormal(1e-3s,1.2)",
 	} {
 		if got, err := expand(text); got != want || err != nil {
@@ -68,7 +71,8 @@ func TestErrors(t *testing.T) {
 		"lease*1e12":      errRange.Error(),
 		"(lease-1s)/2":    errParentheses.Error(),
 		"2*exp(lease)":    errParentheses.Error(),
-		"exp(lease)/2":    errParentheses.Error(),
+		"exp(lease)+2s":   errShifted.Error(),
+		"exp(1s)*k-1":     errShifted.Error(),
 		"min(lease,1s)":   errParentheses.Error(),
 	} {
 		if got, err := expand(text); err == nil || err.Error() != want {

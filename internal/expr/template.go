@@ -3,28 +3,27 @@ package expr
 import (
 	"errors"
 	"iter"
-	"strconv"
+	"slices"
 	"strings"
+	"unicode"
 
 	"fence/internal/input/duration"
+	"fence/internal/input/filename"
 	"fence/internal/sliceutil"
 )
 
-// arguments yields the start and end of each part of text that may be an expression: the whole text, or the weights
-// and arguments of distributions, except for literals and for the arguments of file.
-func arguments(text string) iter.Seq2[int, int] {
+// parts yields the start and end of each piece of text between brackets, commas and colons. A call of file is one piece.
+func parts(text string) iter.Seq2[int, int] {
 	return func(yield func(int, int) bool) {
 		for start := 0; start < len(text); {
 			end := len(text)
 			if n := strings.IndexAny(text[start:], "(),:"); n >= 0 {
 				end = start + n
 			}
-			part := strings.TrimSpace(text[start:end])
-			isCall := end < len(text) && text[end] == '('
-			if isCall && part == "file" {
+			if end < len(text) && text[end] == '(' && strings.TrimSpace(text[start:end]) == "file" {
 				end += fileArgumentsLen(text[end:])
 			}
-			if !isCall && isComputed(part) && !yield(start, end) {
+			if !yield(start, end) {
 				return
 			}
 			start = end + 1
@@ -32,24 +31,54 @@ func arguments(text string) iter.Seq2[int, int] {
 	}
 }
 
-// fileArgumentsLen returns the position of the first closing parenthesis that is not in quotes, or the length of text.
+// Files returns the calls of file in a text.
+func Files(text string) (calls []string) {
+	for start, end := range parts(text) {
+		if strings.Contains(text[start:end], "(") {
+			calls = append(calls, text[start:min(end+1, len(text))])
+		}
+	}
+	return calls
+}
+
+// arguments yields the start and end of each part of text that may be an expression: the whole text, or the weights,
+// arguments and factors of distributions, except for literals and for the arguments of file.
+func arguments(text string) iter.Seq2[int, int] {
+	return func(yield func(int, int) bool) {
+		for start, end := range parts(text) {
+			part := strings.TrimSpace(text[start:end])
+			if isFactor(text, start) {
+				part = strings.TrimSpace(part[1:])
+			}
+			isCall := end < len(text) && text[end] == '(' || strings.Contains(part, "(")
+			if !isCall && isComputed(part) && !yield(start, end) {
+				return
+			}
+		}
+	}
+}
+
+// isFactor reports whether the part of text at start multiplies or divides the distribution before it.
+func isFactor(text string, start int) bool {
+	return start > 0 && text[start-1] == ')' && strings.IndexAny(strings.TrimSpace(text[start:]), "*/") == 0
+}
+
+// fileArgumentsLen returns the position of the parenthesis that closes the arguments of file, or the length of text.
 func fileArgumentsLen(text string) int {
-	for i := 0; i < len(text); i++ {
-		if text[i] == ')' {
-			return i
-		}
-		if text[i] != '"' {
-			continue
-		}
-		if quoted, err := strconv.QuotedPrefix(text[i:]); err == nil {
-			i += len(quoted) - 1
+	for rest := text[1:]; rest != ""; rest = rest[1:] {
+		_, rest = filename.Cut(strings.TrimSpace(rest))
+		if rest = strings.TrimSpace(rest); !strings.HasPrefix(rest, ",") {
+			return len(strings.TrimRightFunc(text, unicode.IsSpace)) - len(rest)
 		}
 	}
 	return len(text)
 }
 
-// isComputed reports whether part starts with a letter or has an operator, and is not a literal.
+// isComputed reports whether part starts with a letter or has an operator, and is no literal or file name.
 func isComputed(part string) bool {
+	if filename.HasExtension(part) {
+		return false
+	}
 	if startsWithLetter(part) {
 		return part[0] != 'P' && part[0] != 'p' || !duration.Valid(part) // PT5S is a duration
 	}
@@ -80,14 +109,26 @@ func ParseTemplate(text string, names []string) (Template, error) {
 	if hasGrouping(text) {
 		return Template{}, errParentheses
 	}
+	if after := strings.TrimSpace(text[strings.LastIndexByte(text, ')')+1:]); strings.Contains(text, ")") &&
+		strings.IndexAny(after, "+-") == 0 {
+		return Template{}, errShifted
+	}
 	var t Template
 	done := 0
 	for start, end := range arguments(text) {
-		e, err := Parse(text[start:end], names)
+		before, part := text[done:start], text[start:end]
+		if isFactor(text, start) {
+			before, part = before+"*", "1"+part
+		}
+		e, err := Parse(part, names)
 		if err != nil {
 			return Template{}, err
 		}
-		t.texts = append(t.texts, text[done:start])
+		isAdded := func(o operand) bool { return o.operator == '+' || o.operator == '-' }
+		if isFactor(text, start) && slices.ContainsFunc(e.operands[1:], isAdded) {
+			return Template{}, errShifted
+		}
+		t.texts = append(t.texts, before)
 		t.exprs = append(t.exprs, e)
 		done = end
 	}
@@ -95,7 +136,10 @@ func ParseTemplate(text string, names []string) (Template, error) {
 	return t, nil
 }
 
-var errParentheses = errors.New("an expression has only + - * /, without parentheses or functions")
+var (
+	errParentheses = errors.New("an expression has only + - * /, without parentheses or functions")
+	errShifted     = errors.New("a distribution can be multiplied or divided, as in exp(1s)*2, but not added to")
+)
 
 // hasGrouping reports whether text has a parenthesis that cannot belong to a distribution, as in (a+b)/2 or 2*exp(a).
 func hasGrouping(text string) bool {
@@ -104,9 +148,7 @@ func hasGrouping(text string) bool {
 		return false
 	}
 	name := strings.TrimSpace(before)
-	after := strings.TrimSpace(text[strings.LastIndexByte(text, ')')+1:])
-	return name == "" || prefix(name, isWordRune) != name || name == "min" || name == "max" ||
-		after != "" && isOperator(after[0])
+	return name == "" || prefix(name, isWordRune) != name || name == "min" || name == "max"
 }
 
 // Names returns the names that t uses, each once.

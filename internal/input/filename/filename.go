@@ -37,6 +37,13 @@ func exists(name string) bool {
 	return err == nil
 }
 
+var withExtension = lazyregexp.New(`^[^(]*\.\pL\w+(?:\.\d+)?\*?$`)
+
+// HasExtension reports whether a text without brackets ends as the name of a file, or of rotated logs, does.
+func HasExtension(text string) bool {
+	return strings.Contains(text, ".") && withExtension.MatchString(text)
+}
+
 // AsDist returns the text of a distribution. The argument is a file's name, or file(...), or what that has inside its
 // brackets.
 func AsDist(argument string) string {

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"fence/fencekit"
-	"fence/internal/experiment/sweepspec"
 	"fence/internal/expr"
 	"fence/internal/sliceutil"
 )
@@ -18,11 +17,11 @@ func (m *model) expressions() (names []string) {
 			continue
 		}
 		text := m.flags.Lookup(a.Name).Value.String()
-		if !sweepspec.MayBeExpression(text) {
+		if !expr.Contains(text) {
 			continue
 		}
 		scratch := fencekit.New()
-		if a.Set(&scratch.Params, text) != nil && scratch.Set(a.Name, text) == nil {
+		if a.Set(&scratch.Params, text) != nil && scratch.Bind(a.Name, text) == nil {
 			names = append(names, a.Name)
 		}
 	}
@@ -41,7 +40,7 @@ func (m *model) evaluate(e *fencekit.Experiment) error {
 	known := sliceutil.Map(fencekit.Parameters(), func(a fencekit.Parameter) string { return a.Name })
 	for _, name := range m.expressions() {
 		text := m.flags.Lookup(name).Value.String()
-		if err := e.Set(name, text); err != nil {
+		if err := e.Bind(name, text); err != nil {
 			return err
 		}
 		template, _ := expr.ParseTemplate(text, known) // Set has accepted it
@@ -51,6 +50,11 @@ func (m *model) evaluate(e *fencekit.Experiment) error {
 					"itself; use fence grid",
 					name, text, used)
 			}
+		}
+	}
+	if m.schedule == "" {
+		if err := m.useRecordings(&e.Params); err != nil {
+			return err
 		}
 	}
 	if isGrid {

@@ -103,17 +103,22 @@ func TestRecordingsOfParameterFiles(t *testing.T) {
 	}
 }
 
-func TestPausesWithoutARateAreSaid(t *testing.T) {
+func TestPausesWithoutARateAreRefused(t *testing.T) {
 	t.Chdir(t.TempDir())
 	WriteFile(t, "rated.csv", "# recorded: 100s\npause_ms\n4000\n5000\n")
 	WriteFile(t, "bare.csv", "pause_ms\n4000\n5000\n")
-	const stays = "fence: pause-p = 0.29 still applies: "
-	Says(t, "compare --trials 2 --pause file(bare.csv)",
-		stays+"file(bare.csv,pause_ms) does not say how long", "# recorded:")
-	Says(t, "compare --trials 2 --pause mix(0.5:file(rated.csv),0.5:1s)",
-		stays+"a recording inside a mixture", "pause-rate")
+	MustRun(t, "compare", "--pause", "file(rated.csv)", "--print-params", "-o", "rated.yaml")
+	MustRun(t, "compare", "--pause", "file(bare.csv)", "--pause-p", "0.29", "--print-params", "-o", "bare.yaml")
+	for _, args := range []string{"compare --pause file(bare.csv)", "compare --pause file(bare.csv)*writes",
+		"compare --pause mix(0.5:file(rated.csv),0.5:1s)", "grid --vary pause=1s,file(bare.csv)",
+		"compare --params rated.yaml --pause file(bare.csv)"} {
+		if r := Fence(Words(args)...); r.Code != cli.ExitBadInput || !strings.Contains(r.Errors, "pause-p or pause-rate") {
+			t.Errorf("%s: got exit code %d and %q", args, r.Code, r.Errors)
+		}
+	}
+	Says(t, "compare --trials 2 --pause file(rated.csv)*writes --writes 2", "pause-rate 0.02")
 	for _, args := range []string{"--pause file(bare.csv) --pause-p 0.5", "--pause file(bare.csv) --pause-rate 0.1",
-		"--pause uniform(1s,2s)", "--pause file(bare.csv) --quiet"} {
+		"--pause uniform(1s,2s)", "--params bare.yaml"} {
 		if r := Says(t, "compare --trials 2 "+args); r.Errors != "" {
 			t.Errorf("%s: got %q", args, r.Errors)
 		}
@@ -144,8 +149,7 @@ func TestWhichColumnOfARecordingIsSaid(t *testing.T) {
 	const two = "fence: two.csv has several columns that may hold durations: pause_ms is used, not gc_ms; " +
 		"to use the other, write file(two.csv,gc_ms)"
 	for args, want := range map[string]string{
-		"compare --pause file(stamps.csv)": "pause file(stamps.csv,pause_ms). The trials have pauses. " +
-			"The rate of pauses is the default one. ",
+		"compare --pause file(stamps.csv) --pause-p 0.1":                 "pause file(stamps.csv,pause_ms). ",
 		"compare --pause file(two.csv)":                                  two,
 		"compare --params p.yaml":                                        two,
 		"grid --postures check --vary pause=file(two.csv),1s":            two,
@@ -317,8 +321,6 @@ func TestRecordingsThatAreVariedBringTheirRates(t *testing.T) {
 	}
 	Says(t, "grid --trials 2 --postures check --vary pause=file(rated.csv),file(often.csv)",
 		"The rows use pause-rate 0.02 with file(rated.csv,pause_ms), 0.2 with file(often.csv,pause_ms); fence")
-	Says(t, "grid --trials 2 --vary pause=file(bare.csv)",
-		"pause-p = 0.29 still applies: file(bare.csv,pause_ms) does not say")
 	for _, args := range []string{"--vary pause=file(rated.csv) --pause-p 0.5", "--vary pause=file(rated.csv) --vary pause-rate=0.1,1",
 		"--pause file(rated.csv) --vary pause-p=0.1,0.9"} {
 		if r := Says(t, "grid --trials 5 --postures check "+args); r.Errors != "" ||
@@ -357,8 +359,6 @@ func TestALaterRecordingOverAParameterFile(t *testing.T) {
 		{"compare --params rate.yaml --pause file(second.csv)", "used pause-rate 0.5, pause"},
 		{"compare --params first.yaml --pause file(second.csv) --pause-p 0.1",
 			"pause-p has no effect: pause-rate overrides it"},
-		{"compare --params first.yaml --pause file(bare.csv)",
-			"fence: pause-rate = 0.05 still applies: file(bare.csv,pause_ms)"},
 	} {
 		Says(t, c[0]+" --trials 2", c[1])
 	}

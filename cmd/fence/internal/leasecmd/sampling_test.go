@@ -89,7 +89,7 @@ func TestARoughRateHasNoEstimate(t *testing.T) {
 func TestARecordingIsNoAllClear(t *testing.T) {
 	for _, line := range []string{"compare", "margin", "grid --vary margin=0s,1s"} {
 		out := MustRun(t, Words(line+" --sampling rare --trials 100 --lease 5s --work 2s --sources pauses "+
-			"--pause file(../../../../fencekit/testdata/rare-pauses.csv)")...)
+			"--pause file(../../../../fencekit/testdata/rare-pauses.csv) --pause-p 0.29")...)
 		answer, _, _ := strings.Cut(out, "\n\n")
 		Mentions(t, answer, "A longer fault could still come")
 		Mentions(t, out, "no pause above 1.037s", "3 in 1,000")
