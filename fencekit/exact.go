@@ -88,6 +88,8 @@ func (e *Experiment) columnsOf(k lease.Counter) []string {
 	switch k {
 	case lease.Aborted:
 		names = append(names, "abort_pct")
+	case lease.Refused:
+		names = append(names, "refused_pct")
 	case lease.UnlockedApplied:
 		names = append(names, "applied_pct")
 	}

@@ -91,6 +91,18 @@ func weightedRates(metrics []string, baseline string) []*rate {
 	for _, k := range ratioCounters {
 		list = append(list, perHour.rate(k), perMillion.rate(k))
 	}
+	list = append(list, &rate{name: "refused_pct", kind: frame.RoleShare,
+		meta: documented("refused_pct", weightedMethod),
+		of: func(r *row) interval.Interval {
+			v := r.weighted.perWrite(lease.Refused).times(100)
+			v.High = min(v.High, 100)
+			return v.interval()
+		},
+		sums: func(r *row) (hits.Cell, bool) {
+			t, ok := r.weighted.term(lease.Refused)
+			return hits.Cell{Weight: r.weighted.writes, Plus: t.Times(100)}, ok && r.weighted.perWrite(lease.Refused).High < 1
+		},
+		hits: func(r *weightedRow) int { return r.events[lease.Refused].hits }})
 	for k, name := range metrics {
 		deviations := func(r *weightedRow) int { return r.metrics[k].all.deviations.hits() }
 		list = append(list,

@@ -68,6 +68,7 @@ func (r *row) pairingNotes() (notes []frame.Note) {
 	}
 	add(lease.Aborted, "aborted_per_trial", r.residualsPerTrial(lease.Aborted))
 	add(lease.Aborted, "abort_pct", r.residualsPerWrite(lease.Aborted, attemptedWrites))
+	add(lease.Refused, "refused_pct", r.residualsPerWrite(lease.Refused, attemptedWrites))
 	for _, k := range damage {
 		add(k, k.String()+perMillion.suffix, r.residualsPerWrite(k, sentWrites))
 		add(k, k.String()+perWrite.suffix, r.residualsPerWrite(k, attemptedWrites))

@@ -10,6 +10,8 @@ type Tally struct {
 	// WritesSquares is the sum over trials of (Sent + Aborted)², and AbortedWrites is the sum of
 	// Aborted × (Sent + Aborted). They are used for the confidence interval of the abort rate.
 	WritesSquares, AbortedWrites float64
+	// RefusedWrites is the sum over trials of Refused × (Sent + Aborted).
+	RefusedWrites float64
 	// AppliedArrived is the sum over trials of UnlockedApplied × UnlockedArrived.
 	AppliedArrived float64
 	// WithFirst is the sum over trials of each counter multiplied by the same counter under the first posture. It is
@@ -25,6 +27,7 @@ func (t *Tally) Add(c, first *Counts) {
 	writes := float64(c[Sent] + c[Aborted])
 	t.WritesSquares += float64(writes * writes)
 	t.AbortedWrites += float64(writes * float64(c[Aborted]))
+	t.RefusedWrites += float64(writes * float64(c[Refused]))
 	t.AppliedArrived += float64(float64(c[UnlockedApplied]) * float64(c[UnlockedArrived]))
 	for k, n := range c {
 		if n == 0 {
@@ -43,6 +46,7 @@ func (t *Tally) Merge(u *Tally) {
 	t.Trials += u.Trials
 	t.WritesSquares += u.WritesSquares
 	t.AbortedWrites += u.AbortedWrites
+	t.RefusedWrites += u.RefusedWrites
 	t.AppliedArrived += u.AppliedArrived
 	for k := range t.Sum {
 		t.Sum[k] += u.Sum[k]

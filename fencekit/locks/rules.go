@@ -58,22 +58,30 @@ func measure(name, meaning string) protocol.Measure {
 		FirstHalf: counterInFirstHalf(name), Clustered: name != "both_held"} // the others count writes
 }
 
-// abortMeasure is the cost of a margin.
-var abortMeasure = protocol.Measure{Name: "abort_pct", Label: "writes aborted (% of all)", OnlyWith: "check",
-	Meaning: "share of the writes that an expiry check aborted", Share: true, Clustered: true, Ratio: abortRatio,
-	Of: func(l *trace.Log) float64 {
-		aborted, hundreds := abortRatio(l)
-		return aborted / hundreds
-	},
-	FirstHalf: func(l *trace.Log) (aborted, hundreds float64) {
-		aborted, _ = counterInFirstHalf("aborted")(l)
-		sent, _ := counterInFirstHalf("sent")(l)
-		return aborted, (aborted + sent) / 100
-	}}
+// abortMeasure is the cost of a margin, and refusedMeasure the cost of a fence.
+var (
+	abortMeasure   = shareOfWrites("abort_pct", "check", "share of the writes that an expiry check aborted")
+	refusedMeasure = shareOfWrites("refused_pct", "fence", "share of the writes that the store refused")
+)
 
-func abortRatio(l *trace.Log) (aborted, hundreds float64) {
-	aborted = counter("aborted")(l)
-	return aborted, (aborted + counter("sent")(l)) / 100
+// shareOfWrites returns a percentage of the writes sent and aborted, which tables have only if the knob is set.
+func shareOfWrites(name, knob, meaning string) protocol.Measure {
+	counted := colname.Shares[name]
+	ratio := func(l *trace.Log) (writes, hundreds float64) {
+		return counter(counted)(l), (counter("aborted")(l) + counter("sent")(l)) / 100
+	}
+	return protocol.Measure{Name: name, Label: "writes " + counted + " (% of all)", OnlyWith: knob,
+		Meaning: meaning, Share: true, Clustered: true, Ratio: ratio,
+		Of: func(l *trace.Log) float64 {
+			writes, hundreds := ratio(l)
+			return writes / hundreds
+		},
+		FirstHalf: func(l *trace.Log) (writes, hundreds float64) {
+			writes, _ = counterInFirstHalf(counted)(l)
+			aborted, _ := counterInFirstHalf("aborted")(l)
+			sent, _ := counterInFirstHalf("sent")(l)
+			return writes, (aborted + sent) / 100
+		}}
 }
 
 // perRun returns the label of a counter that the lease model has too.

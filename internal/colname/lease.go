@@ -37,7 +37,8 @@ var Lease = map[string]Column{
 	"both_held_ms": {"time with two holders", "ms", "time in which two or more clients acted as holder"},
 	"lost_updates": {"lost updates", "writes",
 		"read-modify-write: writes that overwrote what another client wrote after this client's read"},
-	"abort_pct": {"writes aborted (%)", "%", "writes aborted, of those sent and aborted"},
+	"abort_pct":   {"writes aborted (%)", "%", "writes aborted, of those sent and aborted"},
+	"refused_pct": {"writes refused (%)", "%", "writes that the store refused, of those sent and aborted"},
 	"applied_pct": {"unlocked writes applied (% of those that arrive)", "%",
 		"unlocked writes applied, of those that arrived"},
 	"sent_over": {"sent after expiry", "writes",
@@ -49,6 +50,9 @@ var Lease = map[string]Column{
 	"trials_unlocked_applied": {"trials with an unlocked write applied", "trials",
 		"trials with at least one of unlocked_applied"},
 }
+
+// Shares names the counter of each result that is a percentage of the writes sent and aborted.
+var Shares = map[string]string{"abort_pct": "aborted", "refused_pct": "refused"}
 
 // OfLease returns the label of a result of the lease model, and the declared column that it is computed from. Both are
 // empty for any other name.

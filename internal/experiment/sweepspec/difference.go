@@ -27,8 +27,8 @@ func compared(name string) string {
 	return strings.TrimSuffix(strings.TrimSuffix(name, "_diff"), "_ratio")
 }
 
-// withDifference adds the difference of a measure to the baseline, if it is one of aborts or a rate per write. It does
-// nothing if the table lacks the measure, or has no other difference to name the baseline.
+// withDifference adds the difference of a measure to the baseline, if it is a share of the writes or a rate per write.
+// It does nothing if the table lacks the measure, or has no other difference to name the baseline.
 func withDifference(f, unfiltered frame.Frame, measure string) (_ frame.Frame, err error) {
 	name, columns := measure+"_diff", evidence.Columns(f)
 	i := slices.IndexFunc(columns, func(c frame.Column) bool { return c.Role().Kind == frame.RoleDifference })
@@ -37,7 +37,7 @@ func withDifference(f, unfiltered frame.Frame, measure string) (_ frame.Frame, e
 		return f, nil
 	case measure == "aborted":
 		measure = abortsPerTrial
-	case measure != "abort_pct" && !strings.HasSuffix(measure, perWrite) && !strings.HasSuffix(measure, perMillion):
+	case colname.Shares[measure] == "" && !strings.HasSuffix(measure, perWrite) && !strings.HasSuffix(measure, perMillion):
 		return f, nil
 	}
 	if f, err = withComputed(WithRates(f, measure), frame.Frame{}, measure); err != nil || !hasColumn(f, measure) {

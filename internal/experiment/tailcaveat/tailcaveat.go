@@ -118,7 +118,9 @@ func WithBasisNotes(f frame.Frame) frame.Frame {
 			continue
 		}
 		basis := frame.Must(f.Column(name))
-		isRate := func(c frame.Column) bool { return strings.HasPrefix(c.Name, counter+"_per_") }
+		isRate := func(c frame.Column) bool {
+			return strings.HasPrefix(c.Name, counter+"_per_") || strings.HasPrefix(c.Name, counter+"_pct")
+		}
 		f = evidence.AddWhere(f, isRate, func(row int) []frame.Note {
 			if !IsUnreached(basis.Text(row)) {
 				return nil

@@ -70,7 +70,7 @@ Further columns add a suffix to one of these names, as in work_destroyed_per_tri
 | _diff | the mean difference from the group's first row, on the same seeds; missing in that row | paired t |
 | _ratio | the mean as a multiple of that row's; computed only for "fence grid --heat" and in a study | Fieller |
 
-abort_pct and applied_pct are ratios of sums, with intervals by the delta method.
+abort_pct, refused_pct and applied_pct are ratios of sums, with intervals by the delta method.
 
 Those intervals would be too narrow for few events. Up to 100 effective events, a mean therefore has the
 gamma interval of Fay and Feuer on the trials' own variance, a share has a beta interval (Clopper-Pearson for trials),

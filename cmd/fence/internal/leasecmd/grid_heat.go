@@ -13,6 +13,7 @@ import (
 	"fence/cmd/fence/internal/cmdline"
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/internal/colname"
 	"fence/internal/display"
 	"fence/internal/experiment/rareresult"
 	"fence/internal/present/document"
@@ -55,14 +56,15 @@ func figures() []string {
 // figuresOf returns the columns that a map can show with plain or with rare sampling.
 func figuresOf(rare bool) (all []string) {
 	for _, name := range figures() {
-		weighted := name == "trials" || strings.HasPrefix(name, "abort_pct") || strings.Contains(name, "_per_") ||
+		share := strings.TrimSuffix(strings.TrimSuffix(name, "_low"), "_high")
+		weighted := name == "trials" || colname.Shares[share] != "" || strings.Contains(name, "_per_") ||
 			strings.Contains(name, "_diff")
 		if weighted || !rare {
 			all = append(all, name)
 		}
-		if limit, ok := strings.CutPrefix(name, "abort_pct"); ok {
-			all = append(all, "abort_pct_diff"+limit, "abort_pct_ratio"+limit)
-			if !rare {
+		if limit := name[len(share):]; colname.Shares[share] != "" {
+			all = append(all, share+"_diff"+limit, share+"_ratio"+limit)
+			if !rare && share == "abort_pct" {
 				all = append(all, "aborted_diff"+limit, "aborted_ratio"+limit)
 			}
 		}

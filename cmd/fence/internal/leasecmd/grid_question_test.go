@@ -21,7 +21,7 @@ func TestGridAnswersQuestions(t *testing.T) {
 			out: ",unprotected,1024,"},
 		{args: "--precision work_destroyed:20% --postures fencing --trials 1500", out: "up to 1,500 trials"},
 		{args: "--precision work_destroyed:20% --postures fencing --trials 9", out: "precision was not reached."},
-		{args: "--precision work_destroyed:20% --postures fencing --trials 9 -f csv", out: ",precise\n",
+		{args: "--precision work_destroyed:20% --postures fencing --trials 9 -f csv", out: ",precise,",
 			errors: "the precision was not reached"},
 		{args: "--precision refused:10% --precision unlocked-applied:5% --trials 9",
 			out: "refused_per_trial within ±10 % and unlocked_applied_per_trial within ±5 %"},
@@ -34,7 +34,7 @@ func TestGridAnswersQuestions(t *testing.T) {
 		{args: "--versus margin:2s", fails: true, errors: "the values are 0s, 1s"},
 		{args: "--versus=", fails: true, errors: "such as margin:0s"},
 		{args: "--precision work_destroyed:10", fails: true, errors: "such as work_destroyed:10%"},
-		{args: "--precision refused:10% --vary lease=2s,3s --heat refused", fails: true, errors: "refused_per_trial"},
+		{args: "--precision refused:10% --vary lease=2s,3s --heat refused", fails: true, errors: "refused_pct"},
 	} {
 		r := Fence(Words(grid + c.args)...)
 		out := strings.ReplaceAll(r.Out, "\n", " ") + r.Out // a caption may be wrapped

@@ -1,6 +1,7 @@
 package leasecmd_test
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -23,6 +24,9 @@ func TestReleasedNumbersComeWithEndCut(t *testing.T) {
 		"trials":   "trials --trials 3",
 	} {
 		got := MustRun(t, Words(line+" --end cut -f csv")...)
+		if strings.Contains(got, ",refused_pct_high\n") { // these three columns were added behind the released ones
+			got = regexp.MustCompile(`(?m)(,[^,\n]*){3}$`).ReplaceAllString(got, "")
+		}
 		want := ReadFile(t, "testdata/released/0.7.0/"+name+".csv")
 		if name == "rmw" { // with several writes in a hold, the limits of unseen events were too low
 			got, want = withoutLimits(got), withoutLimits(want)
