@@ -89,11 +89,11 @@ func TestManyColumnsAreFound(t *testing.T) {
 	_, err := f.Select(append(names, names[7])...)
 	wantError(t, err, `frame: select: columns 7 and 3000 are both named "c2992"`)
 	_, err = f.Select(append(names, "c30000")...)
-	start := `frame: select: no column "c30000", the nearest is "c300"; the columns are c0, c1, c2`
+	start := `frame: select: no column "c30000", the nearest is "c300"; the columns are c300, c1000, c2000`
 	if err == nil || !strings.HasPrefix(err.Error(), start) {
 		t.Fatalf("got %v, want the wrong name and the nearest", err)
 	}
-	if !strings.HasSuffix(err.Error(), "c48, c49 and 2,950 more") || len(err.Error()) > 500 {
+	if !strings.HasSuffix(err.Error(), "c30, c100 and 2995 more") || len(err.Error()) > 500 {
 		t.Errorf("the list of names is not bounded: %v", err)
 	}
 }

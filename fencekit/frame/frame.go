@@ -7,7 +7,6 @@ import (
 
 	"fence/internal/input/table"
 	"fence/internal/private"
-	"fence/internal/textutil"
 	"fence/internal/usererr"
 )
 
@@ -374,13 +373,12 @@ func (f Frame) indices(names []string) ([]int, error) {
 	return nil, errors.Join(errs...)
 }
 
-// noColumn is the error for a name that no column has: it lists the names there are, of many the first 50, and gives
-// the nearest.
+// noColumn is the error for a name that no column has: it lists the nearest names.
 func (f Frame) noColumn(name string) error {
 	if len(f.cols) == 0 {
 		return fmt.Errorf("no column %q: the frame has no columns", name)
 	}
-	return fmt.Errorf("no column %q%s; the columns are %s", name, f.near(name), textutil.Few(f.Columns(), 50, ""))
+	return fmt.Errorf("no column %q%s; the columns are %s", name, f.near(name), usererr.Choices(name, f.Columns()))
 }
 
 // near names the column that a name may have been meant for.

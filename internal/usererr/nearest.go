@@ -2,6 +2,7 @@ package usererr
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -25,6 +26,28 @@ func Nearest(word string, candidates []string) string {
 		}
 	}
 	return best
+}
+
+// Choices lists the candidates for a wrong word. Of more than a few, it lists the five nearest and counts the others.
+func Choices(word string, candidates []string) string {
+	const most = 5
+	if len(candidates) <= most+1 {
+		return strings.Join(candidates, ", ")
+	}
+	word = strings.ToLower(word)
+	distances := map[string]int{}
+	for _, c := range candidates {
+		low := strings.ToLower(c)
+		distances[c] = editDistance(word, low)
+		for part := range strings.SplitSeq(word, "_") {
+			if strings.Contains(low, part) { // a long name with a shared word is nearer than any short name
+				distances[c] -= len(part) << 16
+			}
+		}
+	}
+	sorted := slices.Clone(candidates)
+	slices.SortStableFunc(sorted, func(a, b string) int { return distances[a] - distances[b] })
+	return fmt.Sprintf("%s and %d more", strings.Join(sorted[:most], ", "), len(sorted)-most)
 }
 
 // editDistance returns the number of single-character insertions, deletions and substitutions that turn a into b

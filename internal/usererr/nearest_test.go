@@ -36,3 +36,11 @@ func TestEditDistanceEqualsTheRecursion(t *testing.T) {
 		t.Errorf("characters are counted, not bytes: got %d, want 2", got)
 	}
 }
+
+func TestChoicesAreTheNearestFive(t *testing.T) {
+	names := []string{"sent", "lease", "refused_live", "work_destroyed_per_trial", "posture", "work_destroyed", "margin"}
+	want := "work_destroyed, work_destroyed_per_trial, refused_live, posture, sent and 2 more"
+	if got := Choices("destroyed_rate", names); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
