@@ -178,7 +178,7 @@ func TestIdleParametersDecideNothing(t *testing.T) {
 		{"failover-every", "3s", nil, "failover = none", "failover"},
 		{"failover-every", "30s", lossy, "", ""},
 		{"failover-loses", "9", func(p *lease.Params) { p.Failover = lease.Consensus }, "failover = consensus", "failover"},
-		{"failover-loses", "9", lossy, "", ""},
+		{"failover-loses", "1", lossy, "", ""},
 		{"margin", "500ms", nil, "", ""},
 	} {
 		e := fencekit.New()

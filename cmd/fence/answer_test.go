@@ -103,7 +103,8 @@ func TestCommandsBeginWithTheirAnswer(t *testing.T) {
 }
 
 func TestAnswersClaimNoMoreThanTheirTables(t *testing.T) {
-	blamed := MustRun(t, Words("sources --trials 3 --failover lossy --failover-every exp(3s) --brief")...)
+	blamed := MustRun(t, Words("sources --trials 3 --failover lossy "+
+		"--failover-every exp(3s) --warm-up 0s --brief")...)
 	if strings.Contains(blamed, "clock drift alone") {
 		t.Errorf("the failovers cause these unlocked writes, but got\n%s", blamed)
 	}

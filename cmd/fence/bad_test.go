@@ -74,11 +74,11 @@ func TestBadInput(t *testing.T) {
 		{"compare --trials 1e18", `trials = "1e18": must be a whole number within`},
 		{"compare --trials 1.5", `trials = "1.5"`},
 		{"compare --seed -1", `seed = "-1"`},
-		{"compare --seed 18446744073709551615", "seed = 18446744073709551615: seed + trials"},
+		{"compare --seed first:18446744073709551615", "seed = 18446744073709551615: seed + trials"},
 		{"compare --workers -1", `workers = "-1"`},
 		{"trials --top work_destroyed -n 0", "number = 0: must be within [1, 1000000]"},
 		{"trials -n 3", "number = 3: needs --top"},
-		{"trials --seed 9223372036854775807 --trials 2 -f csv", "the largest seed that a table holds"},
+		{"trials --seed first:9223372036854775807 --trials 2 -f csv", "the largest seed that a table holds"},
 		// Distributions and their files.
 		{"compare --think uniform(2s,1s)", `think = "uniform(2s,1s)": the lower limit 2s `},
 		{"compare --think normal(1s)", `think = "normal(1s)"`},
@@ -217,7 +217,7 @@ func TestBadInput(t *testing.T) {
 			`counter = "aborted": differs from top = "refused", but a picture can show only one counter`},
 		{"trials --top refused -n 3 -o x.png", "number = 3: applies only to tables"},
 		{"trials --trials 2000000 -o x.png", "trials = 2000000: must be within [1, 1000000] for a picture"},
-		{"lanes --horizon 1ms --seed 3 -o x.png", "the log has no events; there is nothing to draw"},
+		{"lanes --horizon 1ms --end cut --seed 3 -o x.png", "the log has no events; there is nothing to draw"},
 		{"lanes --clients 40 --horizon 3m -f svg", "cannot write 3 pages to one stream"},
 		{"lanes --clients 40 --horizon 3m --height 1in -o x.svg", "height = 1 in: must be "},
 		// Picks.
@@ -232,7 +232,7 @@ func TestBadInput(t *testing.T) {
 		// Claims.
 		{"claims --only no.such", "no.such"},
 		{"claims --only all.arrvied", `fence: only "all.arrvied": there is no such claim; did you mean "all.arrived"?`},
-		{"claims --seed 0", `seed = "0"`},
+		{"claims --seed first:0", `seed = "first:0"`},
 		{"claims --recompute --only all.arrived -o i.csv", "recompute cannot be given"},
 		{"claims --recompute -o i.json", "its extension means json"},
 		// Output.
@@ -245,9 +245,9 @@ func TestBadInput(t *testing.T) {
 		{"report --output=", `output = "": must be the name of a folder`},
 		{"compare -f csv -o .", "is a directory"},
 		{"report -o empty.csv", "is a file, not a folder"},
-		{"report -o r --seed 18446744073709551000",
+		{"report -o r --seed first:18446744073709551000",
 			"seed = 18446744073709551000: a report uses up to 1,000,000 consecutive seeds"},
-		{"report -o r --seed 18446744073708551616", "must be at most 18446744073708551615"},
+		{"report -o r --seed first:18446744073708551616", "must be at most 18446744073708551615"},
 		{"lanes -o r.jsonl",
 			"end the name in .eps, .log, .markdown, .md, .ndjson, .pdf, .png, .svg, .txt, or choose a format with -f"},
 		{"report -o empty.csv/sub", "not a directory"},

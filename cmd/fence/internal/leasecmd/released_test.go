@@ -20,7 +20,7 @@ func TestReleasedNumbersComeWithEndCut(t *testing.T) {
 		"failover": "failover",
 		"control":  "control",
 		"drift":    "drift --trials 100",
-		"grid":     "grid --vary lease=3s,10s --heat refused_per_million",
+		"grid":     "grid --vary lease=3s,10s --work uniform(0.13,0.95) --heat refused_per_million",
 		"trials":   "trials --trials 3",
 	} {
 		got := MustRun(t, Words(line+" --end cut -f csv")...)

@@ -30,7 +30,7 @@ func TestGoldenOutputs(t *testing.T) {
 		{"compare.tex", "compare --trials 20 --postures unprotected,check -f latex"},
 		{"heat.html", "grid --vary lease=2s,3s --vary margin=0s..1s/500ms --trials 10 --postures check -f html"},
 		{"heat.tex", "grid --vary lease=2s,3s --vary margin=0s..1s/500ms --trials 10 --postures check -f tex"},
-		{"heat.txt", "grid --vary lease=2s,3s,5s,10s --vary margin=0s..2s/250ms --trials 40 --quiet -f heat"},
+		{"heat.txt", "grid --vary lease=3s,4s,5s,10s --vary margin=0s..2s/250ms --trials 40 --quiet -f heat"},
 		{"heat.md", "grid --vary lease=2s,3s --vary margin=0s..1s/500ms --trials 10 --postures check --ascii -f md"},
 		{"trials.txt", "trials --trials 3"},
 		{"top.txt", "trials --top work_destroyed -n 3"},
