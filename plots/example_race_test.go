@@ -112,6 +112,7 @@ func TestRaceSaysWhyAFenceRefuses(t *testing.T) {
 		{4, lease.Strict, func(p *lease.Params) { p.Writes, p.ReadModifyWrite = 2, true }, "was used before"},
 	} {
 		p := lease.Default()
+		p.End = lease.EndCut
 		c.change(&p)
 		log, err := lease.Log(lease.Draw(&p, c.seed), c.posture)
 		if err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"gonum.org/v1/plot/vg"
 
+	"fence/fencekit/dist"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/plots"
@@ -18,6 +19,7 @@ import (
 func crowdedRun(posture lease.Posture) (*trace.Log, error) {
 	p := lease.Default()
 	p.Clients, p.Lease, p.Horizon = 10, time.Minute, 20*time.Minute
+	p.End, p.Work = lease.EndCut, dist.Must(dist.Parse("uniform(0.13,0.95)"))
 	return lease.Log(lease.Draw(&p, 7), posture)
 }
 

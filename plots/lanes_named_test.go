@@ -54,6 +54,7 @@ func wordsIn(t *testing.T, f *plots.Figure) string {
 // variedRun returns a run whose posture, clients, failover and length depend on the seed.
 func variedRun(seed uint64) (lease.Params, lease.Posture) {
 	p := lease.Default()
+	p.End = lease.EndCut // without a warm-up, the picture shows the whole log
 	p.Clients = []int{3, 2, 3, 5, 10}[seed%5]
 	p.Horizon = []time.Duration{20 * time.Second, 40 * time.Second, 2 * time.Minute}[seed%3]
 	if seed%7 == 0 {

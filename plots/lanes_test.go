@@ -195,7 +195,7 @@ func TestLanesSayWhereTheyComeFrom(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const title = "Seven unlocked writes are applied and one refused. Under a valid lease, 17 writes are applied"
+	const title = "Seven unlocked writes are applied and one refused. Under a valid lease, 18 writes are applied"
 	if figure.Title != title {
 		t.Errorf("title %q, want %q", figure.Title, title)
 	}

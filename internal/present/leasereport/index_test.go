@@ -10,6 +10,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/claims"
+	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/present/document"
@@ -94,7 +95,9 @@ func TestSentencesFollowTheParameters(t *testing.T) {
 
 // The page gets its counts by subtracting rows of a sweep. Following each write gives the same.
 func TestTradeOffGivesAnUnobservedZeroItsLimit(t *testing.T) {
-	r := introduced(t, func(p *lease.Params) { p.Lease = 10 * time.Second })
+	r := introduced(t, func(p *lease.Params) {
+		p.Lease, p.Work = 10*time.Second, dist.Must(dist.Parse("uniform(0.13,0.95)"))
+	})
 	zeros := 0
 	for i := range r.intro.margins {
 		isZero := r.intro.atMargin(i).harmful == 0

@@ -31,7 +31,7 @@ func TestCellsRecordTheOriginAsCommandsDo(t *testing.T) {
 	meta := frame.Must(os.ReadFile("t.csv.meta.json"))
 	meta = regexp.MustCompile(`  "(summary|horizon_note)": .*\n`).ReplaceAll(meta, nil) // only a study has these
 	var o views.Origin
-	if err := json.Unmarshal(meta, &o); err != nil || !strings.Contains(o.Command, `"seed=77"`) || *o.Seed != 77 {
+	if err := json.Unmarshal(meta, &o); err != nil || !strings.Contains(o.Command, `"seed=77"`) || *o.Seed != 76_000_000_001 {
 		t.Fatalf("got %+v, %v", o, err)
 	}
 	if want := frame.Must(o.File(table.Frame().Schema())); !bytes.Equal(meta, want) {

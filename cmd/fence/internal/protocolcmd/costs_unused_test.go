@@ -14,8 +14,6 @@ func TestSweepsWarnOnceAndOnlyAboutWhatRuns(t *testing.T) {
 	testenv.Slow(t)
 	const costs, grid = "costs locks --algorithms plain -n 2,3 --runs 2 --set renew=3s ", "grid --trials 2 "
 	for args, want := range map[string]string{
-		costs + "--set lose-p=0.1 --set lose-p=0.5":                 "lose-p had no effect: it needs lose",
-		costs + "--set lose-p=0.1 -f svg":                           "lose-p had no effect: it needs lose",
 		costs + "--set lose-p=0.1 --set lose=none --set lose=renew": "",
 		grid + "--vary pause-rate=1,2 --pause-p 0.3":                "pause-p has no effect",
 		grid + "--vary pause-rate=0,2 --pause-p 0.3":                "",
@@ -29,5 +27,8 @@ func TestSweepsWarnOnceAndOnlyAboutWhatRuns(t *testing.T) {
 		if r.Code != cli.ExitFine || !strings.Contains(got, want) || n != min(len(want), 1) {
 			t.Errorf("%s: exit code %d and %q, want %q", args, r.Code, got, want)
 		}
+	}
+	if r := Fence(Words(costs + "--set lose-p=0.1 --set lose-p=0.5")...); r.Code != cli.ExitBadInput {
+		t.Errorf("a fault that no row simulates: exit code %d and %q", r.Code, r.Errors)
 	}
 }
