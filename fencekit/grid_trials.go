@@ -34,14 +34,14 @@ func (d *design) checkEachTrial(opt GridOptions) error {
 }
 
 // recorded holds the outcome of every trial of a group.
-type recorded struct {
+type keptTrials struct {
 	*layout
 	outcomes []*outcome // by seed
 }
 
 // record runs the given combinations together and keeps the outcomes.
-func (d *design) record(ctx context.Context, members []int, opt sweep.Options) (*recorded, int, error) {
-	r := &recorded{layout: newLayout(d, members)}
+func (d *design) record(ctx context.Context, members []int, opt sweep.Options) (*keptTrials, int, error) {
+	r := &keptTrials{layout: newLayout(d, members)}
 	e := r.timelines[0].e
 	n, err := sweep.Each(ctx, e.Trials, opt, func() func(int) *outcome {
 		judges := r.judges()
@@ -72,10 +72,10 @@ type trialRow struct {
 func (d *design) eachTrial(ctx context.Context, e *Experiment,
 	lead func(of []rowID) []frame.Column) (frame.Frame, error) {
 	groups := d.groups()
-	results, stopped := runGroups(ctx, groups, func(g *group, opt sweep.Options) (*recorded, int, error) {
+	results, stopped := runGroups(ctx, groups, func(g *group, opt sweep.Options) (*keptTrials, int, error) {
 		return d.record(ctx, g.members, opt)
 	})
-	byCombination, total := make([]*recorded, len(d.combinations)), 0
+	byCombination, total := make([]*keptTrials, len(d.combinations)), 0
 	for i, r := range results {
 		for _, c := range groups[i].members {
 			byCombination[c] = r

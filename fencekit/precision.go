@@ -10,6 +10,8 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/evidence"
+	"fence/internal/evidence/recorded"
 	"fence/internal/sliceutil"
 	"fence/internal/usererr"
 )
@@ -103,10 +105,28 @@ func (p precision) reached(r row) bool {
 
 func (t target) isMet(r row) bool {
 	v := t.rate.of(&r)
+	if r.cells != nil { // the trials have ended, and the limits include the error of a recording
+		v = r.intervals[t.rate.at].interval()
+	}
 	if v.Estimate == 0 {
 		return r.weighted != nil && v.Low == 0 && v.High == 0
 	}
 	return (v.High-v.Low)/2 <= math.Abs(v.Estimate)*t.percent/100
+}
+
+// recordingNotes returns the caveat of a row that misses a target because of a recording.
+func (p precision) recordingNotes(r row) []frame.Note {
+	overTrials := r
+	overTrials.cells = nil
+	for _, t := range p {
+		if r.cells == nil || r.cells[t.rate.at] == nil || !t.appliesTo(r) || t.isMet(r) {
+			continue
+		}
+		if t.isMet(overTrials) || r.cells[t.rate.at].IsLimitedByRecording() {
+			return evidence.CaveatNotes(recorded.TooShort)
+		}
+	}
+	return nil
 }
 
 // stopPrecise stops the series that have reached the precision, and reports whether all series have stopped.

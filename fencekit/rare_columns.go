@@ -60,6 +60,7 @@ func (u rateUnit) rate(k lease.Counter) *rate {
 	}
 	return &rate{name: k.String() + u.suffix, kind: frame.RoleRate, meta: u.meta(k.String(), meaningOf(k).Unit), of: of,
 		hits: func(r *weightedRow) int { return r.events[k].hits },
+		raw:  func(r *row) float64 { return r.weighted.rawPerWrite(k) * u.writes(r) },
 		sums: func(r *row) (hits.Cell, bool) { return u.sums(r, k) }}
 }
 
@@ -74,6 +75,7 @@ func weightedRates(metrics []string, baseline string) []*rate {
 		meta: documented("abort_pct", weightedMethod),
 		of:   func(r *row) interval.Interval { return r.weighted.abortShare().times(100).interval() },
 		sums: func(r *row) (hits.Cell, bool) { return r.weighted.abortSums() },
+		raw:  func(r *row) float64 { return 100 * r.weighted.rawPerWrite(lease.Aborted) },
 		hits: func(r *weightedRow) int { return r.events[lease.Aborted].hits }}}
 	for _, unit := range []rateUnit{perWrite, perYear, perTrial} {
 		for _, k := range damage {
@@ -86,6 +88,7 @@ func weightedRates(metrics []string, baseline string) []*rate {
 				Method: weightedPaired},
 			of:   func(r *row) interval.Interval { return r.weighted.difference(k).interval() },
 			sums: func(r *row) (hits.Cell, bool) { return r.weighted.differenceSums(k) },
+			raw:  rawDifference(func(w *weightedRow) float64 { return w.events[k].sum / w.weights }),
 			hits: func(r *weightedRow) int { return r.events[k].hits + r.baseline.events[k].hits }})
 	}
 	for _, k := range ratioCounters {
@@ -102,25 +105,39 @@ func weightedRates(metrics []string, baseline string) []*rate {
 			t, ok := r.weighted.term(lease.Refused)
 			return hits.Cell{Weight: r.weighted.writes, Plus: t.Times(100)}, ok && r.weighted.perWrite(lease.Refused).High < 1
 		},
+		raw:  func(r *row) float64 { return 100 * r.weighted.rawPerWrite(lease.Refused) },
 		hits: func(r *weightedRow) int { return r.events[lease.Refused].hits }})
 	for k, name := range metrics {
 		deviations := func(r *weightedRow) int { return r.metrics[k].all.deviations.hits() }
+		mean := func(w *weightedRow) float64 { return w.metrics[k].all.rawMean(w.usual[k]) }
 		list = append(list,
 			&rate{name: name, kind: frame.RoleEstimate,
 				meta: metricMeta(name, "mean of your metric "+name, weightedMethod),
 				of:   func(r *row) interval.Interval { return r.weighted.metric(k).interval() },
 				sums: func(r *row) (hits.Cell, bool) { return r.weighted.metrics[k].all.sums(r.weighted.usual[k]) },
+				raw:  func(r *row) float64 { return mean(r.weighted) },
 				hits: deviations},
 			&rate{name: name + "_diff", kind: frame.RoleDifference,
 				meta: metricMeta(name, differenceMeaning(name, baseline), weightedPaired),
 				of:   func(r *row) interval.Interval { return r.weighted.metricDifference(k).interval() },
 				sums: func(r *row) (hits.Cell, bool) { return r.weighted.metrics[k].paired.sums(0) },
+				raw:  rawDifference(mean),
 				hits: func(r *weightedRow) int { return deviations(r) + deviations(r.baseline) }})
 	}
 	for i, q := range list {
 		q.at = i
 	}
 	return list
+}
+
+// rawDifference returns the function that subtracts the baseline's value from a row's.
+func rawDifference(of func(*weightedRow) float64) func(*row) float64 {
+	return func(r *row) float64 {
+		if r.weighted.baseline == nil {
+			return math.NaN()
+		}
+		return of(r.weighted) - of(r.weighted.baseline)
+	}
 }
 
 // The documentation of the columns that say how firm a weighted rate is. Each is named after its counter or metric.

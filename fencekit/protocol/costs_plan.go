@@ -54,7 +54,7 @@ func (f *Family) planned(o *CostOptions) ([]cost, error) {
 			}
 			s, _ := f.settle(a, given)
 			rows = append(rows, cost{index: len(rows), algorithm: a, given: given, setting: s,
-				judged: o.Judged || o.EachRun})
+				judged: o.Judged || o.EachRun, recordings: s.recordings()})
 		}
 	}
 	return rows, nil

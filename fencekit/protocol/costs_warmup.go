@@ -25,6 +25,9 @@ func (m measurement) warmUp(ctx context.Context, row *cost) error {
 	if _, isGiven := row.given.Knobs[warmUpKnob]; isGiven || !row.isUnusual || m.step > 0 || reader.LongestTerm == nil {
 		return nil
 	}
+	if row.setting.extra != nil { // it has the warm-up of its row
+		return nil
+	}
 	enough := reader.LongestWarmUp(row.setting.N, row.setting.Knobs)
 	if enough == 0 {
 		return nil

@@ -38,7 +38,7 @@ func (s Setting) Dist(knob string) (dist.Dist, error) {
 	if err != nil {
 		return d, fmt.Errorf("%s = %w", knob, err)
 	}
-	return d, nil
+	return s.Resampled(d), nil
 }
 
 // world returns the network, clocks and faults that every family has.

@@ -34,6 +34,20 @@ func TestDrawnRecordingIsCurrent(t *testing.T) {
 	golden.Check(t, "../../data/drawn-outages.csv", b.String())
 }
 
+func TestDrawnCollections(t *testing.T) {
+	gap, length := dist.Must(dist.Parse("exp(10s)")), dist.Must(dist.Parse("lognormal(150ms,1.4)"))
+	s := dist.NewStream(1, "drawn-gc")
+	var b strings.Builder
+	for i, at := 0, gap.Draw(&s); at < 4*time.Hour; i, at = i+1, at+gap.Draw(&s) {
+		pause, kind := length.Draw(&s), "Young"
+		if at += pause; pause > time.Second {
+			kind = "Full"
+		}
+		fmt.Fprintf(&b, "[%.3fs][info][gc] GC(%d) Pause %s %.3fms\n", at.Seconds(), i, kind, 1000*pause.Seconds())
+	}
+	golden.Check(t, "../../data/drawn-gc.log", b.String())
+}
+
 func recording(t *testing.T, name string) dist.Recording {
 	f, err := os.Open(name)
 	if err != nil {

@@ -63,6 +63,7 @@ func (t Table) withLimitsOfSums(words ...string) Table {
 			role := frame.Role{Kind: frame.RoleTotal, Level: perTrial.Role().Level, Limit: true}
 			t.f = nb.Must(t.f.With(limit.WithRole(role))).WithNotes(perTrial.Notes, limit.Name)
 		}
+		//X
 	}
 	return t
 }

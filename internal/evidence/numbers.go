@@ -10,20 +10,34 @@ import (
 	"fence/internal/arith"
 )
 
-// MostSums limits the cells of a table that have a note of the kind Hits or Sums. A file holds about 20,000 different
+// MostSums limits the cells of a table that have a note with numbers. A file holds about 20,000 different
 // notes. With more, it no longer says which cell has which caveat.
 const MostSums = 15_000
 
-// WithoutExcessSums removes the notes of the kinds Hits and Sums if the frame has more than [MostSums].
-func WithoutExcessSums(f frame.Frame) frame.Frame {
-	count := 0
-	for _, c := range Columns(f.WithoutNotes(func(n frame.Note) bool { return n.Kind != Hits && n.Kind != Sums })) {
+// CountSums returns the number of notes that store the numbers behind a cell.
+func CountSums(f frame.Frame) (count int) {
+	others := func(n frame.Note) bool { return n.Kind != Hits && n.Kind != Sums && !isRecordedCell(n) }
+	for _, c := range Columns(f.WithoutNotes(others)) {
 		count += len(frame.Must(frame.New(c)).Notes())
 	}
-	if count > MostSums {
-		return Without(f, Hits, Sums)
+	return count
+}
+
+func isRecordedCell(n frame.Note) bool { return n.Kind == Recorded && n.Text != "" }
+
+// WithoutExcessSums removes the numbers behind the cells if the frame has more than [MostSums] such notes.
+func WithoutExcessSums(f frame.Frame) frame.Frame {
+	if CountSums(f) <= MostSums {
+		return f
 	}
-	return f
+	for _, c := range Columns(f) { // pooling must still know that the limits include a recording's error
+		if OfKind(frame.Must(frame.New(c)).Notes(), Recorded) != nil {
+			f = f.WithNotes(func(row int) []frame.Note {
+				return onlyIf(OfKind(c.Notes(row), Recorded) != nil, []frame.Note{{Kind: Recorded}})
+			}, c.Name)
+		}
+	}
+	return Without(f.WithoutNotes(isRecordedCell), Hits, Sums)
 }
 
 // NumbersNote returns a note that stores the numbers behind a cell. Each field is a *float64, an *int or a *bool, and

@@ -142,7 +142,7 @@ func (r *Run) Describe(ctx context.Context, e fencekit.Experiment, rates frame.F
 	}
 	const method = " To find an example, the simulation added extra faults. The rate above is corrected for this."
 	what := fmt.Sprintf("With %s, %s in this trial. ", postureinfo.Named(posture).Phrase, x.words)
-	caveat := " " + tailcaveat.Caveat("The rate holds", &e.Params)
+	caveat := " " + tailcaveat.Caveat("The rate holds")
 	rate := RateOf(rates, x.counter, 0)
 	summary = rarity(rate, chosen)
 	full = what + summary + method + caveat

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/interval"
 	"fence/internal/colname"
 	"fence/internal/evidence"
+	"fence/internal/evidence/recorded"
 	"fence/internal/experiment/rowinfo"
 )
 
@@ -48,18 +49,21 @@ func withDifference(f, unfiltered frame.Frame, measure string) (_ frame.Frame, e
 		return f, err
 	}
 	all, isBaseline := estimatesOf(f, measure), rowinfo.BaselineOf(f, columns[i].Name).Rows
-	correlations, notes := recorded(f, evidence.Correlation, measure), make([][]frame.Note, f.Rows())
+	correlations, notes := noted(f, evidence.Correlation, measure), make([][]frame.Note, f.Rows())
 	source := frame.Must(f.Column(measure))
 	for row, a := range all {
 		b := baselines[row]
 		all[row] = a.minus(b.estimate, correlations[row])
+		if recorded.IsIn(source, row) || b.hasRecording {
+			all[row], notes[row] = recordedDifference(f, source, row, a, b, correlations[row])
+		}
 		switch {
 		case isBaseline[row]:
-			all[row] = estimate{math.NaN(), math.NaN(), math.NaN()}
+			all[row], notes[row] = estimate{math.NaN(), math.NaN(), math.NaN()}, nil
 		case b.isExact && evidence.IsExact(source, row):
 			notes[row] = []frame.Note{evidence.ExactNote()}
 		case math.IsNaN(correlations[row]) && a.low > 0 && b.low > 0:
-			notes[row] = evidence.CaveatNotes(unpaired)
+			notes[row] = append(notes[row], evidence.CaveatNotes(unpaired)...)
 		}
 	}
 	role := columns[i].Role()
@@ -68,6 +72,21 @@ func withDifference(f, unfiltered frame.Frame, measure string) (_ frame.Frame, e
 		Method:  "paired difference, 95 %: from the intervals of both rows and their correlation over trials"}}
 	f = withEstimates(f, like.WithRole(role).WithLabel(colname.InLease(name)), all, role.BaselineColumn, measure)
 	return f.WithNotes(func(row int) []frame.Note { return notes[row] }, name), nil
+}
+
+// recordedDifference returns a - b and its notes, where the limits of either include the error of a recording. a is a
+// row of the column c. The correlation over trials says nothing about that over recordings, which the cells show.
+func recordedDifference(f frame.Frame, c frame.Column, row int, a estimate, b baselineMean,
+	correlation float64) (estimate, []frame.Note) {
+	overTrials := func(c recorded.Cell) estimate { return estimate{c.Value, c.Low, c.High} }
+	if own, ok := recorded.At(f, c, row); ok && b.cell != nil {
+		d := overTrials(own).minus(overTrials(*b.cell), correlation)
+		if cell, ok := own.Minus(*b.cell, d.low, d.high); ok {
+			low, high := cell.Limits()
+			return estimate{a.value - b.value, low, high}, cell.Notes(true)
+		}
+	}
+	return a.minus(b.estimate, math.NaN()), []frame.Note{{Kind: evidence.Recorded}}
 }
 
 // minus returns a - b by the method of Zou and Donner, which [interval.RateDifference] cites. If the correlation is
@@ -83,9 +102,9 @@ func (a estimate) minus(b estimate, correlation float64) estimate {
 	return estimate{d, d - width(a.value-a.low, b.high-b.value), d + width(a.high-a.value, b.value-b.low)}
 }
 
-// recorded returns each row's value of a note in the column aborted. It is NaN if the row has none, or several because
+// noted returns each row's value of a note in the column aborted. It is NaN if the row has none, or several because
 // it summarises other rows.
-func recorded(f frame.Frame, kind, text string) []float64 {
+func noted(f frame.Frame, kind, text string) []float64 {
 	values := slices.Repeat([]float64{math.NaN()}, f.Rows())
 	c, _ := f.Column("aborted") // without the column, no row has notes
 	for row := range values {
@@ -99,20 +118,24 @@ func recorded(f frame.Frame, kind, text string) []float64 {
 
 // withAbortsPerTrial adds the mean number of aborted writes in a trial.
 func withAbortsPerTrial(f frame.Frame) (frame.Frame, error) {
-	totals, meanSquares := cellsOf(f, "aborted", "trials"), recorded(f, evidence.MeanSquare, "")
+	totals, meanSquares := cellsOf(f, "aborted", "trials"), noted(f, evidence.MeanSquare, "")
 	if totals == nil || slices.ContainsFunc(meanSquares, math.IsNaN) {
 		return f, errors.New("it needs the whole result of a sweep with a baseline, plain sampling and no " +
 			"unfinished holds; otherwise use abort_pct, abort_pct_diff or abort_pct_ratio")
 	}
-	means, shares := make([]estimate, f.Rows()), cellsOf(f, "abort_pct_high", "sent")
+	means, shares := make([]estimate, f.Rows()), cellsOf(f, "abort_pct_high", "sent", "abort_pct_low")
+	share, _ := f.Column("abort_pct")
 	for row, trials := range totals[1] {
 		v := interval.Rate(totals[0][row], math.Round(meanSquares[row]*trials), int(trials), fencekit.Level)
-		if shares != nil && v.Estimate == 0 { // the limit of the share allows for clusters
-			v.High = max(v.High, shares[0][row]/100*shares[1][row]/trials)
+		// The limits of the share allow for clusters, and for the error of a recording.
+		if shares != nil && (v.Estimate == 0 || recorded.IsIn(share, row)) {
+			writes := shares[1][row] + totals[0][row]
+			v.Low, v.High = min(v.Low, shares[2][row]/100*writes/trials), max(v.High, shares[0][row]/100*writes/trials)
 		}
 		means[row] = estimate{v.Estimate, max(0, v.Low), v.High}
 	}
 	like := frame.Column{Name: abortsPerTrial, Meta: frame.Meta{Unit: "writes per trial",
 		Meaning: "mean of aborted over the trials", Method: "mean over trials, 95 %"}}
-	return withEstimates(f, like.WithRole(frame.Role{Kind: frame.RoleRate}), means, "aborted"), nil
+	f = withEstimates(f, like.WithRole(frame.Role{Kind: frame.RoleRate}), means, "aborted")
+	return recorded.Converted(f, abortsPerTrial, "abort_pct"), nil
 }

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/internal/colname"
 	"fence/internal/evidence"
+	"fence/internal/evidence/recorded"
 	"fence/internal/experiment/rowinfo"
 )
 
@@ -59,7 +60,9 @@ func distinctRows(f frame.Frame, columns ...string) int {
 // A baselineMean is the estimate in a baseline's row.
 type baselineMean struct {
 	estimate
-	isExact bool // it is 0 by construction
+	isExact      bool           // it is 0 by construction
+	hasRecording bool           // its limits include the error of a recording
+	cell         *recorded.Cell // nil unless the table stores the numbers behind that error
 }
 
 // baselinesOf returns a mean in the baseline of each row of f. The column difference says which rows are baselines.
@@ -81,7 +84,11 @@ func baselinesOf(f, unfiltered frame.Frame, mean, difference string) ([]baseline
 		isBaseline, c := rowinfo.BaselineOf(table, difference).Rows, frame.Must(table.Column(mean))
 		for row, key := range rowKeys(table, difference, parameters) {
 			if isBaseline[row] {
-				byKey[key] = baselineMean{means[row], evidence.IsExact(c, row)}
+				b := baselineMean{means[row], evidence.IsExact(c, row), recorded.IsIn(c, row), nil}
+				if cell, ok := recorded.At(table, c, row); ok {
+					b.cell = &cell
+				}
+				byKey[key] = b
 			}
 		}
 	}

@@ -4,7 +4,11 @@
 // request, the contents of the input files and the engine's source code.
 //
 // Caching is best effort. A cache that cannot be read or written is not an error, and a damaged entry is treated as
-// missing.
+// missing. The cache holds 256 MB and evicts the least recently used entries. It keeps no result above 64 MB, none
+// from a pipe, and none while a module that Fence imports is replaced by a local folder.
+//
+// The engine's sources are embedded at compile time, which adds several megabytes to a program. A version number would
+// miss edits to a checkout, and the files on disk may have been edited since the program was built.
 package sweepcache
 
 import (

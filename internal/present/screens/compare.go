@@ -96,6 +96,9 @@ func numberWord(n int) string {
 
 // moreTrials suggests how to see rarer events.
 func (t table) moreTrials() string {
+	if t.lacksRecordedTime() {
+		return ""
+	}
 	trials := int(t.Number("trials", 0))
 	if trials >= 100_000 {
 		return " Try --sampling rare."

@@ -15,6 +15,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/display"
+	"fence/internal/evidence/recorded"
 	"fence/internal/experiment/papertable"
 	"fence/internal/experiment/postureinfo"
 	"fence/internal/experiment/rowinfo"
@@ -162,8 +163,16 @@ func (t table) these() string {
 // usualTrials is the default number of trials. With fewer, the answer to a result without damage is "too few trials".
 const usualTrials = 150
 
+// lacksRecordedTime reports whether a recording, and not the number of trials, makes the damage uncertain.
+func (t table) lacksRecordedTime() bool {
+	return slices.ContainsFunc(t.Having(), func(row int) bool { return recorded.IsTooShort(t.Frame, t.damage.column, row) })
+}
+
 // tooFew returns a sentence such as "10 trials are too few to …".
 func (t table) tooFew(purpose string) string {
+	if t.lacksRecordedTime() {
+		return "The recording is too short to " + purpose + "."
+	}
 	if t.Number("trials", 0) == 1 {
 		return "One trial is too few to " + purpose + "."
 	}

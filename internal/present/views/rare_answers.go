@@ -20,25 +20,24 @@ import (
 
 // A RareAnswer is the answer of a table of rare sampling.
 type RareAnswer struct {
-	Sentences  []string // about the worst kind of damage; the first is the answer
-	Others     []string // about the other kinds
-	Unrecorded string   // how often a fault may be longer than any recorded; "" without recordings
-	Row        int      // the row that the text is mostly about
+	Sentences []string // about the worst kind of damage; the first is the answer
+	Others    []string // about the other kinds
+	Row       int      // the row that the text is mostly about
 	// Harms holds the kinds of harm that the parameters allow. The first is the worst in that row.
 	Harms []lease.Counter
 }
 
 // Text returns all sentences of the answer.
 func (a RareAnswer) Text() string {
-	return strings.TrimSpace(strings.Join(slices.Concat(a.Sentences, a.Others, []string{a.Unrecorded}), " "))
+	return strings.Join(slices.Concat(a.Sentences, a.Others), " ")
 }
 
 // answer returns the answer that consists of some sentences about a row. It skips empty ones.
 func (v harmView) answer(sentences []string, row int) RareAnswer {
 	worst, _ := v.worstHarm(row)
 	sentences = slices.DeleteFunc(append(sentences, v.unreached()), func(s string) bool { return s == "" })
-	return RareAnswer{Sentences: sliceutil.Map(sentences, textutil.Capitalize), Unrecorded: v.beyondRecordings(),
-		Row: row, Harms: sliceutil.Distinct(append([]lease.Counter{worst}, v.harms...))}
+	return RareAnswer{Sentences: sliceutil.Map(sentences, textutil.Capitalize), Row: row,
+		Harms: sliceutil.Distinct(append([]lease.Counter{worst}, v.harms...))}
 }
 
 // phrase returns the name that a row's posture has in a sentence.

@@ -7,9 +7,8 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/evidence/recorded"
 	"fence/internal/experiment/rareresult"
-	"fence/internal/experiment/tailcaveat"
-	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -145,36 +144,24 @@ func (v harmView) unreached() string {
 	return "The trials have " + textutil.Join(sliceutil.Distinct(causes), "and") + " to estimate every rate."
 }
 
+// recorded returns what the recordings of the rows hold, such as "pauses", or "" if there are none.
+func (v harmView) recorded() string {
+	var nouns []string
+	for _, p := range v.params {
+		nouns = append(nouns, sliceutil.Map(recorded.InLease(p), func(u recorded.Use) string { return u.Noun + "s" })...)
+	}
+	return textutil.Join(sliceutil.Distinct(nouns), "and")
+}
+
 // onlyRecorded returns the sentence that follows a rate which rests on recordings, or "" if there are none.
 func (v harmView) onlyRecorded() string {
-	recorded := tailcaveat.Recorded(v.params...)
-	if recorded == nil {
+	if v.recorded() == "" {
 		return ""
 	}
-	return "The estimate counts only the recorded " + textutil.Join(recorded, "and") + "."
+	return "The estimate counts only the recorded " + v.recorded() + "."
 }
 
 // recordedAreHarmless returns the sentence that follows the upper limit of damage that no recorded fault can cause.
 func (v harmView) recordedAreHarmless() string {
-	return "The recorded " + cmp.Or(textutil.Join(tailcaveat.Recorded(v.params...), "and"), "faults") +
-		" are all too short to cause it."
-}
-
-// beyondRecordings returns a sentence on how often a fault may be longer than any that was recorded. It
-// returns "" if there are no recordings.
-func (v harmView) beyondRecordings() string {
-	var perWrite, writesPerYear float64
-	for _, p := range v.params {
-		perWrite = max(perWrite, tailcaveat.BeyondRecordings(p)/float64(p.Writes))
-	}
-	for row := range v.Rows() {
-		if r := v.rate(lease.UnlockedArrived, row); r.PerWrite.High > 0 {
-			writesPerYear = max(writesPerYear, r.PerYear.High/r.PerWrite.High)
-		}
-	}
-	if perWrite == 0 || writesPerYear == 0 {
-		return ""
-	}
-	return "A longer fault could still come as often as " +
-		ratetext.OftenAtMost(perWrite*writesPerYear) + "."
+	return "The recorded " + cmp.Or(v.recorded(), "faults") + " are all too short to cause it."
 }

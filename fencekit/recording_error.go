@@ -1,0 +1,238 @@
+package fencekit
+
+import (
+	"context"
+	"math"
+	"slices"
+
+	"fence/fencekit/dist"
+	"fence/fencekit/frame"
+	"fence/fencekit/lease"
+	"fence/fencekit/sweep"
+	"fence/internal/evidence"
+	"fence/internal/evidence/recorded"
+	"fence/internal/sliceutil"
+)
+
+// This file makes the extra runs of package recorded for the lease model.
+
+const leastSectionTrials, leastProbeTrials = 8, 64
+
+// recordings returns the recordings that the trials draw from.
+func (e *Experiment) recordings() []recorded.Use {
+	if e.replay != nil {
+		return nil
+	}
+	return recorded.InLease(&e.Params)
+}
+
+// inRun returns the experiment as an extra run has it. It keeps the chosen warm-up.
+func (e *Experiment) inRun(run *recorded.Run) *Experiment {
+	if run == nil {
+		return e
+	}
+	changed := *e
+	changed.Seed, changed.Trials, changed.automatic = e.Seed+uint64(run.First), run.Trials, false
+	changed.Progress, changed.OnHorizon = nil, func(HorizonCheck) {} // the sweep has reported both
+	p := &changed.Params
+	for _, d := range []*dist.Dist{&p.Think, &p.Work, &p.Wire, &p.WireOff, &p.Step, &p.StepEvery, &p.FailoverEvery} {
+		*d = run.Change(*d)
+	}
+	if p.PauseRate > 0 && p.PauseRate == p.Pause.Rate() {
+		p.Pause, p.PauseRate = run.ChangeRated(p.Pause)
+	} else {
+		p.Pause = run.Change(p.Pause)
+	}
+	return &changed
+}
+
+// extraRuns holds the results of the extra runs of some rows.
+type extraRuns struct {
+	*recorded.Plan
+	uses      []recorded.Use
+	estimates [][][]float64 // by run, row and rate; nil if the sweep was interrupted
+}
+
+// measureRecordings makes the extra runs for the rows of some combinations, if they or their baselines have recordings.
+func (d *design) measureRecordings(ctx context.Context, members []int, rows []row, workers int) error {
+	var uses []recorded.Use
+	notes := map[int][]frame.Note{} // by timeline
+	for _, member := range members {
+		for _, c := range []int{member, d.versus.of(rowID{combination: member}).combination} {
+			if _, ok := notes[d.timelineOf(c)]; !ok {
+				own := d.combinations[c].recordings()
+				uses, notes[d.timelineOf(c)] = append(uses, own...), recorded.Notes(own)
+			}
+		}
+	}
+	trials := slices.Max(sliceutil.Map(rows, func(r row) int64 { return r.sums.Trials }))
+	if uses == nil || trials < 2 {
+		return nil
+	}
+	plan := recorded.NewPlan(uses, int(trials), leastSectionTrials, leastProbeTrials)
+	extra := &extraRuns{Plan: plan, uses: uses}
+	for i := range rows {
+		rows[i].extra, rows[i].indexInExtra = extra, i
+		rows[i].recordingNotes = notes[d.timelineOf(members[i*len(members)/len(rows)])]
+	}
+	type result struct {
+		estimates [][]float64
+		err       error
+	}
+	var all [][][]float64
+	rates := d.rates()
+	opt := sweep.Options{Workers: workers, Chunk: 1} // a run is too short to share among the workers
+	_, err := sweep.Each(ctx, len(plan.Runs), opt, func() func(int) result {
+		return func(i int) (r result) {
+			r.estimates, r.err = d.estimateInRun(ctx, &plan.Runs[i], members, rows, rates)
+			return r
+		}
+	}, func(_ int, r result) error {
+		all = append(all, r.estimates)
+		return r.err
+	})
+	if err == nil {
+		extra.estimates = all
+	}
+	return err
+}
+
+// estimateInRun returns each rate of each row in one extra run.
+func (d design) estimateInRun(ctx context.Context, run *recorded.Run, members []int, whole []row,
+	rates []*rate) ([][]float64, error) {
+	d.precision, d.isPaired, d.extra = nil, false, run
+	rows, _, err := newRunner(&d, members).run(ctx, sweep.Options{Workers: 1})
+	if err != nil {
+		return nil, err
+	}
+	estimates, known := make([][]float64, len(rows)), map[*lease.Tally][]float64{}
+	for i := range rows {
+		r := &rows[i]
+		r.horizon = whole[i].horizon
+		if known[r.sums] == nil {
+			known[r.sums] = sliceutil.Map(rates, func(q *rate) float64 {
+				x := q.value(r)
+				// Weighted trials have no limit of their own for what no recorded value causes.
+				if x == 0 && run.IsHarmful && r.weighted != nil && q.isRate() {
+					return q.of(r).High
+				}
+				return x
+			})
+		}
+		estimates[i] = known[r.sums]
+	}
+	return estimates, nil
+}
+
+func (q *rate) isRate() bool { return q.kind == frame.RoleRate || q.kind == frame.RoleShare }
+
+// value returns the estimate of a rate, even if weighted trials have too few hits to show it.
+func (q *rate) value(r *row) float64 {
+	if r.weighted == nil {
+		return q.of(r).Estimate
+	}
+	return q.raw(r)
+}
+
+// addRecordingErrors widens the row's intervals, which are those over its trials.
+func (r *row) addRecordingErrors(rates []*rate) {
+	if r.extra == nil {
+		return
+	}
+	r.cells = make([]*recorded.Cell, len(rates))
+	for k, q := range rates {
+		v := &r.intervals[k]
+		if math.IsNaN(v.Low) || r.recordingNotes == nil && !q.paired() {
+			continue
+		}
+		if r.extra.estimates == nil { // limits without the recording's error would be too narrow
+			v.Low, v.High = math.NaN(), math.NaN()
+			continue
+		}
+		r.cells[k] = new(r.recordedCell(q, *v))
+		wasImpossible := r.weighted != nil && *v == limits{}
+		if v.Low, v.High = r.cells[k].Limits(); wasImpossible && v.High > 0 {
+			v.Estimate = math.NaN() // as for any rate without hits, only the limits are known
+		}
+	}
+}
+
+// recordedCell returns the cell of a rate whose limits over trials are v.
+func (r *row) recordedCell(q *rate, v limits) recorded.Cell {
+	c := recorded.Cell{Value: v.Estimate, Low: v.Low, High: v.High, Least: math.Inf(-1), Most: math.Inf(1)}
+	if math.IsNaN(c.Value) {
+		c.Value = min(max(q.value(r), v.Low), v.High)
+	}
+	if q.isRate() {
+		c.Least = 0
+	}
+	if q.kind == frame.RoleShare {
+		c.Most = 100
+	}
+	return r.extra.Measure(c, int(r.sums.Trials), func(run int) float64 {
+		return r.extra.estimates[run][r.indexInExtra][q.at]
+	})
+}
+
+// withRecordedCells stores the rows' cells in their table.
+func withRecordedCells(f frame.Frame, rows []row, rates []*rate) frame.Frame {
+	if !slices.ContainsFunc(rows, func(r row) bool { return r.cells != nil }) {
+		return f
+	}
+	byName := map[string]*rate{}
+	for _, q := range rates {
+		byName[q.name] = q
+	}
+	f = recorded.Widen(f, func(c frame.Column, i int) (recorded.Cell, bool) {
+		if q := byName[c.Name]; q != nil && rows[i].cells != nil && rows[i].cells[q.at] != nil {
+			return *rows[i].cells[q.at], true
+		}
+		return recorded.Cell{}, false
+	})
+	for _, k := range damage { // a total is displayed with the limits of its mean
+		if _, err := f.Column(k.String()); err == nil {
+			f = f.WithNotes(func(i int) []frame.Note {
+				if !recorded.IsTooShort(f, k.String()+"_per_trial", i) {
+					return nil
+				}
+				return evidence.CaveatNotes(recorded.TooShort)
+			}, k.String())
+		}
+	}
+	return f
+}
+
+// withRecordingsOf returns the experiment with the sentence on the recordings of its rows.
+func (e *Experiment) withRecordingsOf(rows []row) *Experiment {
+	var uses []recorded.Use
+	for _, extra := range sliceutil.Distinct(sliceutil.Map(rows, func(r row) *extraRuns { return r.extra })) {
+		if extra != nil {
+			uses = append(uses, extra.uses...)
+		}
+	}
+	e = new(*e)
+	e.recordingNote = recorded.Describe(uses)
+	return e
+}
+
+// withDriftRecordings makes the intervals of the drift table include the error of its rows' recordings.
+func (e *Experiment) withDriftRecordings(ctx context.Context, f frame.Frame, kinds []driftRow,
+	of []rowID) (frame.Frame, error) {
+	uses := sliceutil.Map(kinds, func(kind driftRow) []recorded.Use { return kind.e.recordings() })
+	all := slices.Concat(uses...)
+	if all == nil || e.Trials < 2 {
+		return f, nil
+	}
+	e.recordingNote = recorded.Describe(all)
+	tableOf := func(extra *recorded.Run) (frame.Frame, error) {
+		changed := slices.Clone(kinds)
+		for i := range changed {
+			changed[i].e = *changed[i].e.inRun(extra)
+		}
+		rows, of, err := run(ctx, driftGroups(changed))
+		return driftFrame(changed, rows, of), err
+	}
+	f = f.WithNotes(func(i int) []frame.Note { return recorded.Notes(uses[of[i].combination]) })
+	return recorded.NewPlan(all, e.Trials, leastSectionTrials, leastProbeTrials).WidenTable(f, e.Trials, tableOf,
+		func(_ frame.Column, i int) bool { return uses[of[i].combination] != nil })
+}
