@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/sweep"
 	"fence/internal/evidence"
 	"fence/internal/evidence/recorded"
+	"fence/internal/experiment/tailcaveat"
 	"fence/internal/sliceutil"
 )
 
@@ -23,7 +24,7 @@ func (e *Experiment) recordings() []recorded.Use {
 	if e.replay != nil {
 		return nil
 	}
-	return recorded.InLease(&e.Params)
+	return tailcaveat.Recordings(&e.Params)
 }
 
 // inRun returns the experiment as an extra run has it. It keeps the chosen warm-up.

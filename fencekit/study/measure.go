@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/nb"
 	"fence/internal/colname"
 	"fence/internal/evidence"
+	"fence/internal/evidence/recorded"
 	"fence/internal/experiment/rowinfo"
 )
 
@@ -63,7 +64,9 @@ func (t Table) withLimitsOfSums(words ...string) Table {
 			role := frame.Role{Kind: frame.RoleTotal, Level: perTrial.Role().Level, Limit: true}
 			t.f = nb.Must(t.f.With(limit.WithRole(role))).WithNotes(perTrial.Notes, limit.Name)
 		}
-		//X
+		if t.has(c.Name + "_high") {
+			t.f = recorded.Converted(t.f, c.Name, c.Name+"_per_trial")
+		}
 	}
 	return t
 }

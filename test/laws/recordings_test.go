@@ -60,10 +60,12 @@ var recordedSweeps = map[string]recordedSweep{
 		parts := sweepLease(pauses, "trials=%d seed=%d..%d", 500*times, 4*seed, 4*seed+3)
 		return parts.GroupBy("margin").Mean(columns...)
 	}},
+	// Half of the overlap comes from rare events, and no interval over runs can allow for those if no run has one. The
+	// frequent pauses give every sweep some.
 	"locks": {[]string{"lost_per_hour", "stale_per_hour", "overlap_s_per_hour"}, []string{"lost_per_hour_diff"},
 		func(pauses []string, seed, times int, columns []string) study.Table {
 			words := fmt.Sprintf("algorithm=plain n=2 lease=3s,4s renew=1s lead=10m write-every=2s versus=lease:3s "+
-				"pause-every=exp(5s) runs=%d seed=%d", 16*times, seed)
+				"pause-every=exp(500ms) runs=%d seed=%d", 16*times, seed)
 			return study.SweepFamily(&locks.Family, append(strings.Fields(words), pauses[0])...).Select(columns...)
 		}},
 }

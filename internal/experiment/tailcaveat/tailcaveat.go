@@ -1,4 +1,4 @@
-// Package tailcaveat says what the rates of rare sampling assume about the tails of distributions.
+// Package tailcaveat says what results of the lease model assume about the tails of distributions and recordings.
 package tailcaveat
 
 import (

@@ -7,8 +7,8 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/evidence/recorded"
 	"fence/internal/experiment/rareresult"
+	"fence/internal/experiment/tailcaveat"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -148,7 +148,9 @@ func (v harmView) unreached() string {
 func (v harmView) recorded() string {
 	var nouns []string
 	for _, p := range v.params {
-		nouns = append(nouns, sliceutil.Map(recorded.InLease(p), func(u recorded.Use) string { return u.Noun + "s" })...)
+		for _, u := range tailcaveat.Recordings(p) {
+			nouns = append(nouns, u.Noun+"s")
+		}
 	}
 	return textutil.Join(sliceutil.Distinct(nouns), "and")
 }

@@ -1,17 +1,18 @@
-package recorded
+package tailcaveat
 
 import (
 	"time"
 
 	"fence/fencekit/dist"
 	"fence/fencekit/lease"
+	"fence/internal/evidence/recorded"
 )
 
 // probedHolds is the share of a probe's holds that get an added value.
 const probedHolds = 0.05
 
-// InLease returns the recordings that the trials of the lease model draw from.
-func InLease(p *lease.Params) (uses []Use) {
+// Recordings returns the recordings that the trials of the lease model draw from.
+func Recordings(p *lease.Params) (uses []recorded.Use) {
 	add := func(isOn bool, d dist.Dist, noun string, perHold func() float64) {
 		if !isOn {
 			return
@@ -19,7 +20,7 @@ func InLease(p *lease.Params) (uses []Use) {
 		for _, r := range d.Recordings() {
 			// In this time the lease ends, and a rival takes the lock and writes.
 			overtaken := 2 * min(p.Lease.Seconds()+p.MeanTurn(p.Horizon), lease.Longest.Seconds())
-			u := Use{Recording: r, Noun: noun, Lease: p.Lease, Harmful: time.Duration(overtaken * 1e9)}
+			u := recorded.Use{Recording: r, Noun: noun, Lease: p.Lease, Harmful: time.Duration(overtaken * 1e9)}
 			if perHold != nil {
 				u.Share = probedHolds / perHold()
 			}
