@@ -17,7 +17,12 @@ import (
 
 // This file makes the extra runs of package recorded for the lease model.
 
-const leastSectionTrials, leastProbeTrials = 8, 64
+// newPlan returns the extra runs for some trials. A small sweep repeats all its trials in sections: that costs little,
+// and fewer would show mostly noise.
+func newPlan(uses []recorded.Use, trials int) *recorded.Plan {
+	const leastProbe = 64
+	return recorded.NewPlan(uses, trials, min(max(trials/16, 8), 300), leastProbe)
+}
 
 // recordings returns the recordings that the trials draw from.
 func (e *Experiment) recordings() []recorded.Use {
@@ -70,7 +75,7 @@ func (d *design) measureRecordings(ctx context.Context, members []int, rows []ro
 	if uses == nil || trials < 2 {
 		return nil
 	}
-	plan := recorded.NewPlan(uses, int(trials), leastSectionTrials, leastProbeTrials)
+	plan := newPlan(uses, int(trials))
 	extra := &extraRuns{Plan: plan, uses: uses}
 	for i := range rows {
 		rows[i].extra, rows[i].indexInExtra = extra, i
@@ -234,6 +239,6 @@ func (e *Experiment) withDriftRecordings(ctx context.Context, f frame.Frame, kin
 		return driftFrame(changed, rows, of), err
 	}
 	f = f.WithNotes(func(i int) []frame.Note { return recorded.Notes(uses[of[i].combination]) })
-	return recorded.NewPlan(all, e.Trials, leastSectionTrials, leastProbeTrials).WidenTable(f, e.Trials, tableOf,
+	return newPlan(all, e.Trials).WidenTable(f, e.Trials, tableOf,
 		func(_ frame.Column, i int) bool { return uses[of[i].combination] != nil })
 }

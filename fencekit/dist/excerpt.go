@@ -1,26 +1,51 @@
 package dist
 
 import (
+	"cmp"
+	"math"
 	"slices"
-	"time"
 )
 
-// Excerpt returns d with only the part of each recording that lies between two shares of its values, and at least one
-// value. The recorded time stays. A recording that is sorted by length has lost its order, and is shuffled first.
-func (d Dist) Excerpt(from, to float64) Dist {
+// Section returns d with only the i-th of n consecutive parts of each recording, and at least one value. The recorded
+// time stays. A recording that is sorted by length has lost its order, and is shuffled first.
+//
+// If isCounted is true, n must be even. Half of the parts then have m + √m values and the others m − √m, so that they
+// vary as Poisson counts with the mean m would. Each recording has its own order of these.
+func (d Dist) Section(i, n int, isCounted bool) Dist {
 	return d.withRecordings(func(whole Dist) Dist {
-		r, n := Source{Recording: whole.rec.Recording, Steps: whole.rec.Steps}, float64(len(whole.rec.Durations))
+		r, size := Source{Recording: whole.rec.Recording, Steps: whole.rec.Steps}, float64(len(whole.rec.Durations))
 		if r.IsSorted() {
-			r.Durations, r.Steps = shuffled(r.Durations), shuffled(r.Steps)
+			r.Durations, r.Steps = shuffled(r.Durations, whole.rec.stream()), shuffled(r.Steps, whole.rec.stream())
 		}
-		first := min(int(from*n), len(r.Durations)-1)
-		end := max(int(to*n), first+1)
+		from, to := float64(i), float64(i+1)
+		if isCounted {
+			excess := min(1, math.Sqrt(float64(n)/size))
+			for k, x := range shuffled(slices.Repeat([]float64{excess, -excess}, n/2), whole.rec.stream())[:i+1] {
+				to += x
+				if k < i {
+					from += x
+				}
+			}
+		}
+		first := min(max(0, int(from/float64(n)*size)), len(r.Durations)-1)
+		end := min(max(int(to/float64(n)*size), first+1), len(r.Durations))
 		r.Durations = r.Durations[first:end]
 		if r.Steps != nil {
 			r.Steps = r.Steps[first:end]
 		}
 		return Dist{kind: empirical, rec: &r}
 	})
+}
+
+// stream returns random numbers that depend on the recording's values, but not on its name or factor. Two recordings
+// must not share them, or their errors would cancel in a difference.
+func (s *Source) stream() Stream {
+	values := cmp.Or(s.unscaled, s).Durations
+	seed := uint64(len(values))
+	for i := len(values) - 1; i >= 0; i -= 1 + len(values)/64 {
+		seed = 31*seed + uint64(values[i])
+	}
+	return NewStream(seed, "sections")
 }
 
 // Substituted returns d as if count values of each recording, but at most half of them, had come from other.
@@ -59,10 +84,9 @@ func (r Recording) IsSorted() bool {
 	return !(rises && falls)
 }
 
-// shuffled returns a copy of the values in a random order, which depends only on their number.
-func shuffled(values []time.Duration) []time.Duration {
+// shuffled returns a copy of the values in a random order.
+func shuffled[T any](values []T, s Stream) []T {
 	values = slices.Clone(values)
-	s := NewStream(0, "shuffle")
 	for i := range values {
 		k := s.Uint64n(uint64(i + 1))
 		values[i], values[k] = values[k], values[i]

@@ -1,7 +1,6 @@
 package protocol
 
 import (
-	"cmp"
 	"maps"
 	"math"
 	"slices"
@@ -10,7 +9,9 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
+	"fence/fencekit/recordings"
 	"fence/internal/evidence/recorded"
+	"fence/internal/input/duration"
 	"fence/internal/sliceutil"
 )
 
@@ -34,7 +35,10 @@ func (s Setting) recordings() (uses []recorded.Use) {
 		d, _ := s.Dist(name) // a knob that is no distribution has no recordings
 		knob := name[strings.IndexByte(name, '.')+1:]
 		for _, r := range d.Recordings() {
-			u := recorded.Use{Recording: r, Noun: "value", Lease: cmp.Or(s.Duration("lease"), slices.Max(r.Durations))}
+			u := recorded.Use{Recording: r, Noun: "value", Lease: slices.Max(r.Durations)}
+			if lease, _ := duration.Parse(s.Knobs["lease"]); lease > 0 { // not every family has one
+				u.Lease = lease
+			}
 			if slices.Contains([]string{"pause", "outage", "delay", "stall"}, knob) {
 				u.Noun = knob
 			}
@@ -53,12 +57,12 @@ func (s Setting) recordings() (uses []recorded.Use) {
 // is by default.
 func (s Setting) probedShare(name, knob string, harmful time.Duration) float64 {
 	const tenth = 0.1
-	if s.Duration("lead") == 0 {
+	if lead, _ := duration.Parse(s.Knobs["lead"]); lead == 0 {
 		return tenth
 	}
 	period := time.Second
 	for _, every := range []string{strings.Replace(knob, "downtime", "crash", 1) + "-every", name + "-every"} {
-		if d, err := s.Dist(every); err == nil && d.Mean() > 0 {
+		if d, err := recordings.Parse(s.Knobs[every]); err == nil && !d.IsShare() && d.Mean() > 0 {
 			period = d.Mean()
 		}
 	}

@@ -21,6 +21,10 @@ func (t Table) poolRecorded(c frame.Column, p parts, rows []int) (result []float
 	overTrials := parts{cells: make([][]float64, 3)}
 	var cells []recorded.Cell
 	for _, row := range rows {
+		if !recorded.IsIn(c, row) && !math.IsNaN(p.cells[2][row]) {
+			fail("Mean: the limits of some parts omit the sampling error of their recording, as those up to version " +
+				"0.10.0 do; run those parts again")
+		}
 		if cell, ok := recorded.At(t.f, c, row); ok {
 			cells, overTrials.sizes = append(cells, cell), append(overTrials.sizes, p.sizes[row])
 			for k, x := range []float64{cell.Value, cell.Low, cell.High} {

@@ -2,10 +2,12 @@ package study
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
 	"fence/fencekit"
+	"fence/fencekit/lease"
 	"fence/fencekit/protocol"
 	"fence/internal/experiment/knobcheck"
 	"fence/internal/experiment/sweepspec"
@@ -20,8 +22,8 @@ import (
 //	base.Sweep("lease=4s..8s/1s")
 //
 // A sweep's own argument replaces the one with the same name, and so does that of a later Set. pause-p and pause-rate
-// replace each other. An argument that has no effect in a sweep is left out of it. The result is cached and recorded as
-// that of a sweep with the remaining arguments.
+// replace each other. An argument that the sweep turns off, as "sources=pauses" does "wire", is left out. The result is
+// cached and recorded as that of a sweep with the remaining arguments.
 func Set(words ...string) Option { return Option{kind: kindSet, words: slices.Clone(words)} }
 
 // synonyms maps the name of an argument to another one that sets the same thing.
@@ -31,6 +33,11 @@ var synonyms = map[string]string{"posture": "postures", "algorithms": "algorithm
 func nameIn(word string) string {
 	name, _, _ := strings.Cut(word, "=")
 	return strings.TrimSpace(name)
+}
+
+func valueIn(word string) string {
+	_, value, _ := strings.Cut(word, "=")
+	return strings.TrimSpace(value)
 }
 
 // notReplaced returns the words of base that none of words replaces.
@@ -44,22 +51,56 @@ func notReplaced(base, words []string) []string {
 	})
 }
 
-// merged returns the arguments of a sweep after those of Set. idle receives all of them, and returns the names that
-// have no effect.
+// switches names the arguments that turn others off even if they replace none.
+var switches = []string{"sources", "failover", "clock", "posture", "postures"}
+
+// merged returns the arguments of a sweep after those of Set. idle returns the names that have no effect among some
+// arguments. An argument of Set is left out only if the sweep has turned it off, or a mistake would go unnoticed.
 func (m Model) merged(words []string, idle func(all []string) []string) []string {
-	base := notReplaced(m.base, words)
-	if base == nil {
+	if m.base == nil {
 		return words
 	}
-	names := idle(slices.Concat(base, words))
-	return append(sliceutil.Where(base, func(word string) bool { return !slices.Contains(names, nameIn(word)) }), words...)
+	base := notReplaced(m.base, slices.Concat(words, filedWords(words)))
+	off := idle(slices.Concat(base, words))
+	if off != nil {
+		added := slices.DeleteFunc(notReplaced(words, m.base), func(word string) bool {
+			return slices.Contains(switches, nameIn(word))
+		})
+		always := idle(slices.Concat(m.base, added))
+		off = slices.DeleteFunc(off, func(name string) bool { return slices.Contains(always, name) })
+	}
+	base = slices.DeleteFunc(base, func(word string) bool {
+		return slices.Contains(off, nameIn(word)) || nameIn(word) == "versus" && fixesBaseline(words, word)
+	})
+	return append(base, words...)
+}
+
+// filedWords returns the names that the parameter file of a sweep sets.
+func filedWords(words []string) []string {
+	for _, word := range words {
+		if nameIn(word) == "params" {
+			p := lease.Default()
+			filed, _ := sweepspec.BelowFlags(&p, valueIn(word), sweepcache.For().Open) // the sweep reports an error
+			return slices.Collect(maps.Keys(filed))
+		}
+	}
+	return nil
+}
+
+// fixesBaseline reports whether some words give a single value to the parameter that the argument versus names.
+func fixesBaseline(words []string, versus string) bool {
+	name, _, _ := strings.Cut(valueIn(versus), ":")
+	return slices.ContainsFunc(words, func(word string) bool {
+		values, _ := sweepspec.Knob(name, valueIn(word))
+		return notReplaced([]string{name}, []string{word}) == nil && len(values) == 1
+	})
 }
 
 // idleInLeaseModel returns the parameters that have no effect in the sweep with some arguments.
 func (m Model) idleInLeaseModel(words []string) (names []string) {
 	g, _ := m.readGrid(words, sweepcache.For().Open) // the sweep reports an error
 	for _, a := range fencekit.Parameters() {
-		isNamed := func(word string) bool { return strings.Contains(word[strings.IndexByte(word, '=')+1:], a.Name) }
+		isNamed := func(word string) bool { return strings.Contains(valueIn(word), a.Name) }
 		// An expression or a function may read it.
 		mayBeRead := slices.ContainsFunc(words, isNamed) || len(m.options) > len(m.ofKind(kindParam))
 		if g.Combinations != nil && sweepspec.IsIdle(a, g.Combinations, mayBeRead) {

@@ -58,7 +58,7 @@ func TestSweepsRefuseAFaultThatNoRowSimulates(t *testing.T) {
 			t.Errorf("%s is accepted", words)
 		}
 	}
-	for _, words := range []string{"lose-p=0.1,0.5", "P2.lose-p=0.5", "algorithm=etcd lead=1h outage=45s", "pause-every=1m"} {
+	for _, words := range []string{"lose-p=0.1,0.5", "P2.lose-p=0.5", "lead=1h renew=1s outage=45s", "pause-every=1m"} {
 		sweep := func() { SweepFamily(&locks.Family, strings.Fields(words+" algorithm=plain,etcd runs=2")...) }
 		wantAll(t, words, mistake(sweep), "has no effect: it needs")
 	}

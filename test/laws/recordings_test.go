@@ -60,12 +60,12 @@ var recordedSweeps = map[string]recordedSweep{
 		parts := sweepLease(pauses, "trials=%d seed=%d..%d", 500*times, 4*seed, 4*seed+3)
 		return parts.GroupBy("margin").Mean(columns...)
 	}},
-	// Half of the overlap comes from rare events, and no interval over runs can allow for those if no run has one. The
-	// frequent pauses give every sweep some.
-	"locks": {[]string{"lost_per_hour", "stale_per_hour", "overlap_s_per_hour"}, []string{"lost_per_hour_diff"},
+	// Half of overlap_s_per_hour comes from events that most sweeps of 16 runs lack. Its intervals then miss with the
+	// true distribution too, so they say nothing about recordings.
+	"locks": {[]string{"lost_per_hour", "stale_per_hour"}, []string{"lost_per_hour_diff"},
 		func(pauses []string, seed, times int, columns []string) study.Table {
 			words := fmt.Sprintf("algorithm=plain n=2 lease=3s,4s renew=1s lead=10m write-every=2s versus=lease:3s "+
-				"pause-every=exp(500ms) runs=%d seed=%d", 16*times, seed)
+				"pause-every=exp(5s) runs=%d seed=%d", 16*times, seed)
 			return study.SweepFamily(&locks.Family, append(strings.Fields(words), pauses[0])...).Select(columns...)
 		}},
 }
@@ -76,6 +76,11 @@ func record(t *testing.T, draw func(*dist.Stream) time.Duration, size int, s dis
 	for at := s.Exponential(); at < float64(size); at += s.Exponential() {
 		text = fmt.Appendf(text, "%.3f\n", 1000*draw(&s).Seconds())
 	}
+	return recordingOf(t, text)
+}
+
+// recordingOf writes a file, and returns the argument that reads it.
+func recordingOf(t *testing.T, text []byte) string {
 	path := t.TempDir() + "/pauses.csv"
 	if err := os.WriteFile(path, text, 0o666); err != nil {
 		t.Fatal(err)
@@ -209,3 +214,41 @@ func TestIntervalsCoverBursts(t *testing.T) {
 }
 
 func showsBursts(f frame.Frame) bool { return evidence.OfKind(f.Notes(), evidence.Bursts) != nil }
+
+// Two recordings of one process differ by chance alone, in their rate as well as in their lengths.
+func TestIntervalsCoverTheDifferenceOfTwoRecordings(t *testing.T) {
+	testenv.Slow(t)
+	t.Setenv(sweepcache.Env, "off")
+	const pairs, size = 100, 200
+	equal, spread := dist.Must(dist.Parse("uniform(4s,5s)")), dist.Must(dist.Parse("lognormal(1s,1)"))
+	for name, draw := range map[string]func(dist.Stream) string{
+		"equal lengths": func(s dist.Stream) string {
+			return record(t, equal.Draw, size, s)
+		},
+		"sorted lengths": func(s dist.Stream) string {
+			var lengths []float64
+			for range size {
+				lengths = append(lengths, spread.Draw(&s).Seconds())
+			}
+			text := fmt.Appendf(nil, "# recorded: 1000s\npause_s\n")
+			for _, x := range slices.Sorted(slices.Values(lengths)) {
+				text = fmt.Appendf(text, "%.6f\n", x)
+			}
+			return recordingOf(t, text)
+		},
+	} {
+		held := 0
+		for seed := range uint64(pairs) {
+			a, b := draw(dist.NewStream(seed, "first")), draw(dist.NewStream(seed, "second"))
+			f := study.Sweep("lease=6s", "postures=check", "trials=2000", a+","+strings.TrimPrefix(b, "pause="),
+				"versus="+strings.Replace(a, "=", ":", 1)).Select("abort_pct_diff").Frame()
+			if v := rareresult.LimitsOf(f, "abort_pct_diff", 1); v.Low <= 0 && 0 <= v.High {
+				held++
+			}
+		}
+		t.Logf("%s: %d of %d intervals hold 0", name, held, pairs)
+		if held < pairs*9/10 {
+			t.Error("too few intervals cover")
+		}
+	}
+}

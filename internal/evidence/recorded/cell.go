@@ -96,8 +96,10 @@ var studentFactors = sync.OnceValue(func() (factors [mostSections + 1]float64) {
 })
 
 // IsLimitedByRecording reports whether the recordings at least double the width of the interval, so that more trials
-// would hardly narrow it.
+// would hardly narrow it. Sections with few events can differ widely by chance, which more trials would cure. So only
+// the variance beyond four times their noise counts here.
 func (c Cell) IsLimitedByRecording() bool {
+	c.noise *= 4
 	low, high := c.Limits()
 	return high-low > 2*(c.High-c.Low)
 }

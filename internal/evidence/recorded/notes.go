@@ -13,7 +13,7 @@ import (
 // TooShort is the caveat of an interval that is wide because of the recordings.
 var TooShort = evidence.Caveat{
 	Kind:   evidence.ShortRecording,
-	Fact:   "the intervals are wide because the recording is short, and more trials would not narrow them",
+	Fact:   "the intervals are wide because the recording is short, and more trials would hardly narrow them",
 	Remedy: "record for longer, or fit a distribution to the recording",
 }
 

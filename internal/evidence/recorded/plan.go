@@ -101,7 +101,7 @@ type Run struct {
 // Change returns a distribution as the run draws from it.
 func (r *Run) Change(d dist.Dist) dist.Dist {
 	if r.sections > 0 {
-		return r.excerpt(d, 0)
+		return d.Section(r.section, r.sections, false)
 	}
 	if !slices.ContainsFunc(d.Recordings(), func(one dist.Recording) bool { return keyOf(one) == r.probed }) {
 		return d
@@ -110,18 +110,13 @@ func (r *Run) Change(d dist.Dist) dist.Dist {
 }
 
 // ChangeRated is like [Run.Change] for a recording that also gives the rate of its faults, and returns that rate too.
-// The rate has an error of its own, so the sections have m + √m and m − √m values in turn, as Poisson counts would.
+// The rate has an error of its own, so the sections vary in their number of values.
 func (r *Run) ChangeRated(d dist.Dist) (dist.Dist, float64) {
 	if r.sections == 0 {
 		return r.Change(d), d.Rate()
 	}
-	d = r.excerpt(d, min(1, math.Sqrt(float64(r.sections)/float64(len(d.Recordings()[0].Durations)))))
+	d = d.Section(r.section, r.sections, true)
 	return d, d.Rate() * float64(r.sections)
-}
-
-func (r *Run) excerpt(d dist.Dist, uneven float64) dist.Dist {
-	edge := func(i int) float64 { return (float64(i) + float64(uneven*float64(i%2))) / float64(r.sections) }
-	return d.Excerpt(edge(r.section), edge(r.section+1))
 }
 
 // A Plan lists the extra runs of some rows. Rows that are compared must share one, so that their differences stay

@@ -178,7 +178,7 @@ func RareMethod(f frame.Frame) string {
 		advice = "One trial gives no rate; leave out --trials to run as many as it takes. "
 	}
 	return advice + "The rates are for one lock. " +
-		"The simulation added extra pauses and delays, so that rare damage shows up in " + runs + ". " +
+		"The simulation added extra faults, so that rare damage shows up in " + runs + ". " +
 		"The rates are corrected for this."
 }
 
