@@ -20,8 +20,14 @@ import (
 // newPlan returns the extra runs for some trials. A small sweep repeats all its trials in sections: that costs little,
 // and fewer would show mostly noise.
 func newPlan(uses []recorded.Use, trials int) *recorded.Plan {
-	const leastProbe = 64
-	return recorded.NewPlan(uses, trials, min(max(trials/16, 8), 300), leastProbe)
+	const leastProbe, leastHarmful = 64, 512
+	plan := recorded.NewPlan(uses, trials, min(max(trials/16, 8), 300), leastProbe)
+	for i := range plan.Runs {
+		if run := &plan.Runs[i]; run.IsHarmful { // it may decide an upper limit alone, and few of its faults pass a check
+			run.Trials = max(run.Trials, leastHarmful)
+		}
+	}
+	return plan
 }
 
 // recordings returns the recordings that the trials draw from.

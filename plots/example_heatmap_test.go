@@ -31,5 +31,5 @@ func ExampleHeatmap() {
 	}
 	fmt.Println(figure.Alt)
 	// Output:
-	// The x axis shows “lease” in milliseconds, from 2000 to 15,000. The y axis shows “margin” in milliseconds, from 0 to 1500. The heat map shows “writes aborted [%]”. The lowest value is 18.4 at lease 15,000 ms, margin 0 ms. The highest is 87 at lease 2000 ms, margin 1500 ms.
+	// The x axis shows “lease” in milliseconds, from 2000 to 15,000. The y axis shows “margin” in milliseconds, from 0 to 1500. The heat map shows “writes aborted [%]”. The lowest value is 4.5 at lease 15,000 ms, margin 0 ms. The highest is 93.7 at lease 2000 ms, margin 1500 ms.
 }

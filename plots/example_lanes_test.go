@@ -114,8 +114,8 @@ func ExampleLanes_Pages() {
 		fmt.Printf("%s, %.1f in: %s\n", page.Title, float64(height/vg.Inch), names)
 	}
 	// Output:
-	// Three unlocked writes are applied and three refused. Under a valid lease, 21 writes are applied (1 of 2), 5.8 in: The timeline from 1.503 s to 59.418 s shows 181 events. It has these lanes: lock service, C1, C2, C3, C4, C5, C6, C7, C8, C9, store
-	// Three unlocked writes are applied and three refused. Under a valid lease, 21 writes are applied (2 of 2), 5.1 in: The timeline from 1.503 s to 59.418 s shows 176 events. It has these lanes: lock service, C10, C11, C12, C13, C14, C15, C16, store
+	// Two unlocked writes are applied and eight refused. Under a valid lease, 24 writes are applied (1 of 2), 6.0 in: The timeline from 150 s to 219.185 s shows 224 events. It has these lanes: lock service, C1, C2, C3, C4, C5, C6, C7, C8, C9, store
+	// Two unlocked writes are applied and eight refused. Under a valid lease, 24 writes are applied (2 of 2), 5.1 in: The timeline from 150 s to 219.185 s shows 202 events. It has these lanes: lock service, C10, C11, C12, C13, C14, C15, C16, store
 }
 
 // Lanes are a plotter of gonum's.

@@ -41,8 +41,8 @@ var scores = []figure{
 	plainly("both_held_ms"),
 }
 
-const bracketNote = "Brackets show 95 % confidence intervals. An event that was possible but never happened has the " +
-	"interval 0 to 3."
+const bracketNote = "Brackets show 95 % confidence intervals. An event that was possible but never happened has an " +
+	"interval from 0."
 
 // terms are what the columns' names mean that do not say it themselves, in the order of the columns.
 var terms = []struct{ column, means string }{

@@ -320,7 +320,7 @@ func TestRecordingsThatAreVariedBringTheirRates(t *testing.T) {
 		}
 	}
 	Says(t, "grid --trials 2 --postures check --vary pause=file(rated.csv),file(often.csv)",
-		"The rows use pause-rate 0.02 with file(rated.csv,pause_ms), 0.2 with file(often.csv,pause_ms); fence")
+		"The rows use pause-rate 0.02 with file(rated.csv,pause_ms), 0.2 with file(often.csv,pause_ms).")
 	for _, args := range []string{"--vary pause=file(rated.csv) --pause-p 0.5", "--vary pause=file(rated.csv) --vary pause-rate=0.1,1",
 		"--pause file(rated.csv) --vary pause-p=0.1,0.9"} {
 		if r := Says(t, "grid --trials 5 --postures check "+args); r.Errors != "" ||

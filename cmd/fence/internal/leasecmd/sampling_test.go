@@ -91,8 +91,8 @@ func TestARecordingIsNoAllClear(t *testing.T) {
 		out := MustRun(t, Words(line+" --sampling rare --trials 100 --lease 5s --work 2s --sources pauses "+
 			"--pause file(../../../../fencekit/testdata/rare-pauses.csv) --pause-p 0.29")...)
 		answer, _, _ := strings.Cut(out, "\n\n")
-		Mentions(t, answer, "A longer fault could still come")
-		Mentions(t, out, "no pause above 1.037s", "3 in 1,000")
+		Mentions(t, answer, "recorded")
+		Mentions(t, out, "sampling error of 1,000 recorded pauses", "Record for longer")
 		if strings.Contains(answer, "once a year") {
 			t.Errorf("%s: got %s", line, answer)
 		}
