@@ -48,6 +48,8 @@ func TestNoCommandOverwritesItsInput(t *testing.T) {
 	}
 	t.Chdir(t.TempDir())
 	needs := map[string]string{"fence audit": "in2", "fence run": "pause", "fence grid": "--vary lease=2s,3s"}
+	turnsOn := map[string]struct{ flag, value string }{"wire-off": {"sources", "pauses"}, "step": {"sources", "all"},
+		"step-every": {"sources", "all"}, "failover-every": {"failover", "lossy"}}
 	WriteFile(t, "in2", somePauses)
 	tried := 0
 	EachCommand(rootcmd.NewRoot(new(cli.App)), func(c *cobra.Command) {
@@ -70,7 +72,11 @@ func TestNoCommandOverwritesItsInput(t *testing.T) {
 		c.Flags().VisitAll(func(f *pflag.Flag) {
 			switch kind, _ := pflag.UnquoteUsage(f); {
 			case kind == "dist":
-				try(needs[c.CommandPath()]+" --"+f.Name+" file(in)", somePauses)
+				args := needs[c.CommandPath()] + " --" + f.Name + " file(in)"
+				if on := turnsOn[f.Name]; on.flag != "" && c.Flag(on.flag) != nil && !c.Flag(on.flag).Hidden {
+					args += " --" + on.flag + " " + on.value
+				}
+				try(args, somePauses)
 			case kind == "file" && f.Name != "output":
 				try(needs[c.CommandPath()]+" --"+f.Name+" in", cmp.Or(content[f.Name], somePauses))
 			}

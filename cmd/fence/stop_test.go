@@ -109,7 +109,7 @@ func TestSignalsStopTheProcess(t *testing.T) {
 		{"compare --trials 1000000000 -o x.csv", syscall.Signal(1), "nothing was written to x.csv"},
 		{"compare --trials 1000000000 -o x.png", os.Interrupt, "nothing was written to x.png"},
 		{"lanes --seed 7 --width 7in --height 9in --dpi 1200 -o x.png", os.Interrupt, "fence: interrupted; nothing was written"},
-		{"compare --trials 2 --clients 100000 --horizon 20m -o x.csv", os.Interrupt, "nothing was written"},
+		{"compare --trials 2 --clients 100000 --horizon 20m --warm-up 0s -o x.csv", os.Interrupt, "nothing was written"},
 	} {
 		p := started(t, strings.Fields(c.args)...)
 		p.busy(t)

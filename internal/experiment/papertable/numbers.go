@@ -116,11 +116,11 @@ func (e estimate) inBrackets(n notation, least int) string {
 			return fixed(x, 0)
 		}
 		decimals := max(supported, 1-exponent(max(math.Abs(x), math.Abs(e.value))), -exponent(x))
-		if e.value != 0 && math.Abs(x) > 1000*math.Abs(e.value) { // the estimate's decimals would be absurd here
-			return n.significant(x, min(digitsIn(x), 2))
-		}
 		if n.needsPower(math.Abs(x)) {
 			return n.significant(x, min(digitsIn(x), max(2, decimals+exponent(x)+1)))
+		}
+		if e.value != 0 && math.Abs(x) > 1000*math.Abs(e.value) { // the estimate's decimals would be absurd here
+			return n.significant(x, 2)
 		}
 		isNoShare := x > 0.9 && x < 1 && e.value > 1 // so its nines need not be kept
 		if step := math.Pow10(-decimals); step > 1 || isNoShare {

@@ -28,7 +28,7 @@ func Rare(f frame.Frame, answer views.RareAnswer, setup Setup) *document.Brief {
 		b = &document.Brief{Answer: answer.Sentences[0], Detail: strings.Join(answer.Sentences[1:], " "),
 			Body: t.rareRates(answer, setup.Axes)}
 	}
-	b.Body = append(b.Body, document.Sentences("The rates are for one lock."))
+	b.Body = append(b.Body, document.Glossary("The rates are for one lock."))
 	b.Ran = cmp.Or(setup.Ran, f.Caption())
 	b.More = "--all adds rates per write, and shows how to plot an example."
 	return b

@@ -38,7 +38,7 @@ func TestRareVerdictsClaimNoMoreThanTheRowsShow(t *testing.T) {
 		{margin + " --sources pauses --pause pareto(200ms,3) --rmw --trials 4000",
 			[]string{"No margin up to 1 s is enough", "With a margin of 1 s, an update is lost"}, "already rarer"},
 		// 3/2,000 of one hold in 1,000, at about 8 million holds a year, are 13 pauses. One in 21 passes the check.
-		{"compare" + recorded + "file(short.csv)", []string{"is destroyed at most 1", "happens at most once in 1."},
+		{"compare" + recorded + "file(short.csv)", []string{"is destroyed at most 1", "happens at most 0."},
 			"once a year"},
 		{"compare" + recorded + "file(long.csv)", []string{"The estimate counts only the recorded pauses"}, "impossible"},
 		{"margin --margins 0s,8s --sources delay --wire pareto(50ms,2) --trials 2000",
