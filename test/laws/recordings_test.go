@@ -146,7 +146,12 @@ func TestIntervalsCoverWhatWasRecorded(t *testing.T) {
 	testenv.Slow(t)
 	t.Setenv(sweepcache.Env, "off")
 	const recordings = 40 // of each distribution and size
-	for name, k := range recordedSweeps {
+	kinds := []string{"plain", "pooled"}
+	if testenv.Long() { // these take four minutes more
+		kinds = append(kinds, "rare", "locks")
+	}
+	for _, name := range kinds {
+		k := recordedSweeps[name]
 		t.Run(name, func(t *testing.T) {
 			scores, falseAlarms := make([]recordedScore, len(recordingSizes)), 0
 			for _, pauses := range truePauses {
