@@ -164,7 +164,7 @@ func plainly(l *trace.Log) (violated [3]bool) {
 
 func TestSimulatedRunsAgreeWithOnePass(t *testing.T) {
 	p, kinds := lease.Default(), map[[3]bool]bool{}
-	p.ReadModifyWrite = true
+	p.ReadModifyWrite, p.End = true, lease.EndCut // a warm-up would make every run long
 	for seed := range uint64(40) {
 		p.Horizon = time.Duration(10+seed*seed/4) * time.Second // short runs have no overlap, long ones a stale write
 		for _, posture := range lease.Published() {

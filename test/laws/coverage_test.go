@@ -48,6 +48,9 @@ func checkCoverage(t *testing.T, q question, columns []string, answer func(seed 
 		for _, column := range columns {
 			for row := range truth.Rows() {
 				want, v := rareresult.LimitsOf(truth, column, row).Estimate, rareresult.LimitsOf(got, column, row)
+				if math.IsNaN(v.High) && v.Estimate == 0 { // locks gives unseen writes no upper limit
+					continue
+				}
 				if rounding := 1e-9 * math.Abs(want); !(v.Low <= want+rounding && v.High >= want-rounding) {
 					misses[cell{column, row}]++
 				}

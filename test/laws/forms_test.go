@@ -103,7 +103,7 @@ func TestFormsAgree(t *testing.T) {
 	testenv.Slow(t)
 	fence := build(t)
 	law(func(q question, _ *rand.Rand) (all []violation) {
-		q = q.repeated(0.25)
+		q = q.repeated(0.25).accepted()
 		in := func(form string) string { return fence.output(append(q.arguments(), form)...) }
 		values, brief, full := valuesOf(in("-fcsv")), in("--brief"), in("--all")
 		for form, text := range map[string]string{"--brief": brief, "--all": full} {

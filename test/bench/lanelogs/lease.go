@@ -18,7 +18,7 @@ const LeaseHorizon = 3150 * time.Second
 // with about 3.2 events a second. It is an error when the horizon is not positive.
 func Lease(horizon time.Duration) (*trace.Log, error) {
 	p := lease.Default()
-	p.Clients, p.Horizon = 5, horizon
+	p.Clients, p.Horizon, p.End = 5, horizon, lease.EndCut
 	if err := p.Validate(); err != nil {
 		return nil, fmt.Errorf("lanelogs: lease: %w", err)
 	}

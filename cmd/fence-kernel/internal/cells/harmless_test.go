@@ -24,6 +24,7 @@ var tolerated = []string{
 	"sweepcache.Entry.Load", "sweepcache.Entry.Store", // they keep the cache
 	"nb.Check", "nb.Must", "nb.Progress", // they show how far the work has come
 	"nb.Show", "nb.Say", // a notebook mutes them
+	"study.unsaid", // it notes that a remark has been shown
 }
 
 // callGraph maps the full name of a function of this module to the functions that its body refers to.

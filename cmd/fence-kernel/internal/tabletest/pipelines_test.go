@@ -48,7 +48,7 @@ const shortPauses = "pause=uniform(10ms,30ms)"
 
 var scenarios = []scenario{
 	{name: "recording", parameter: "lease_ms", measure: "work_destroyed_per_hour", target: 10,
-		a: leaseSweep("postures=unprotected", "pause=file(short.csv)", "trials=40"),
+		a: leaseSweep("postures=unprotected", "pause=file(short.csv)", "pause-p=0.29", "trials=40"),
 		b: leaseSweep("postures=unprotected", shortPauses, "trials=50"), onlyA: "40 trials", onlyB: "50 trials"},
 	{name: "exact", parameter: "lease_ms", measure: "work_destroyed_per_trial", target: 1e-9, onlyExact: true,
 		a: leaseSweep("postures=unprotected", shortPauses, "trials=40"),
