@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
+	"fence/internal/evidence"
 	"fence/internal/testenv"
 )
 
@@ -33,6 +34,14 @@ func leaseSweep(args ...string) func() study.Table {
 	}
 }
 
+// withStoredBound adds the bound for a recording that the tables of 0.10.0 have beside their limits.
+func withStoredBound(sweep func() study.Table) func() study.Table {
+	return func() study.Table {
+		f := evidence.Add(sweep().Frame(), evidence.Doubt(evidence.Unrecorded, "", 100))
+		return study.From(evidence.WithRecordingBounds(f, f.Columns()...))
+	}
+}
+
 func elections(args ...string) func() study.Table {
 	return func() study.Table { return study.SweepFamily(&election.Family, append(args, "n=3,4", "runs=10")...) }
 }
@@ -48,7 +57,7 @@ const shortPauses = "pause=uniform(10ms,30ms)"
 
 var scenarios = []scenario{
 	{name: "recording", parameter: "lease_ms", measure: "work_destroyed_per_hour", target: 10,
-		a: leaseSweep("postures=unprotected", "pause=file(short.csv)", "pause-p=0.29", "trials=40"),
+		a: withStoredBound(leaseSweep("postures=unprotected", "pause=file(short.csv)", "pause-p=0.29", "trials=40")),
 		b: leaseSweep("postures=unprotected", shortPauses, "trials=50"), onlyA: "40 trials", onlyB: "50 trials"},
 	{name: "exact", parameter: "lease_ms", measure: "work_destroyed_per_trial", target: 1e-9, onlyExact: true,
 		a: leaseSweep("postures=unprotected", shortPauses, "trials=40"),

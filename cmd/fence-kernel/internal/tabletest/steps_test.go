@@ -157,8 +157,10 @@ var tableSteps = []step{
 		}
 	}},
 	{"Mean", func(s *state, r *rand.Rand) {
-		s.keys = s.without(s.otherKey(r))
-		s.table = s.table.GroupBy(s.keys...).Mean(s.measure)
+		// Mean refuses to mix the inputs, which differ in a setting.
+		if keys := s.without(s.otherKey(r)); len(s.inputs) == 1 || slices.Contains(keys, "input") {
+			s.keys, s.table = keys, s.table.GroupBy(keys...).Mean(s.measure)
+		}
 	}},
 	{"Derive", func(s *state, _ *rand.Rand) {
 		from := s.measure
