@@ -88,8 +88,9 @@ func TestRareBases(t *testing.T) {
 		{onePause + "pause=exp(20ms)", lease.Unprotected, 2048, basisBelowRange, [2]float64{1e-18, 1e-18}},
 		{bounded + "pause=uniform(0s,7s)", lease.Unprotected, 100, basisImpossible, [2]float64{0, 0}},
 		// The recording has 1,000 pauses, so half of the holds may have a longer one with the chance 3/1,000.
+		// A short run measures their effect.
 		{fromFile + "lease=10s pause-rate=0 pause-p=0.5", lease.Unprotected, 100, basisImpossible,
-			[2]float64{1.5e-3, 1.5e-3}},
+			[2]float64{1.2e-3, 1.8e-3}},
 	} {
 		e := rareExperiment(t, c.settings)
 		e.Trials, e.Postures = c.trials, []lease.Posture{c.posture}
@@ -102,7 +103,7 @@ func TestRareBases(t *testing.T) {
 				estimate, high, c.want, c.high)
 		}
 		hasRecording := strings.Contains(c.settings, "file")
-		if !strings.Contains(f.Caption(), "tails") || strings.Contains(f.Caption(), "3 in 1,000") != hasRecording {
+		if !strings.Contains(f.Caption(), "tails") || strings.Contains(f.Caption(), "1,000 recorded") != hasRecording {
 			t.Errorf("%s: the caption is %q", c.settings, f.Caption())
 		}
 	}

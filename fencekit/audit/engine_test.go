@@ -157,6 +157,7 @@ func draft(r *rand.Rand) lease.Params {
 	unit := units[r.IntN(len(units))]
 	ticks := func(n int) time.Duration { return unit * time.Duration(r.IntN(n)) }
 	p := lease.Default()
+	p.End = lease.EndCut
 	p.Clients = 1 + r.IntN(5)
 	p.Lease = unit + ticks(12)
 	p.Horizon = 10*unit + ticks(120)
@@ -203,6 +204,7 @@ func short(r *rand.Rand, unit time.Duration, n int) dist.Dist {
 // The published experiment, whole.
 func TestEqualsTheEngineAtDefaults(t *testing.T) {
 	p := lease.Default()
+	p.End = lease.EndCut
 	p.Failover, p.ReadModifyWrite, p.Writes = lease.Lossy, true, 2
 	for seed := range uint64(20) {
 		for _, posture := range lease.Postures() {

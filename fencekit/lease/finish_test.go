@@ -19,6 +19,7 @@ import (
 func paramsOf(t testing.TB, members string) Params {
 	t.Helper()
 	p := Default()
+	p.End = EndCut
 	if err := json.Unmarshal([]byte("{"+strings.ReplaceAll(members, "'", `"`)+"}"), &p); err != nil {
 		t.Fatal(err)
 	}

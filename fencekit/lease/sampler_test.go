@@ -77,9 +77,10 @@ var exactRates = []struct {
 		Unprotected, UnlockedApplied, 0.006276, 0.04},
 	// Work is destroyed if a paused hold works 7.5 s longer than its rival, which has the probability 1/512.
 	{"short rival", shortRivals + `'horizon':'30s'`, Unprotected, WorkDestroyed, 1e-9 / 512, 0.12},
-	{"short rival after the horizon", shortRivals + `'horizon':'1s'`, Unprotected, WorkDestroyed, 1e-9 / 512, 0.12},
+	{"short rival after the horizon", shortRivals + `'horizon':'1s','warm-up':'0s'`,
+		Unprotected, WorkDestroyed, 1e-9 / 512, 0.12},
 	// The write is late if the work exceeds 7.47 s, also when the rival loses the race. Every late write has one.
-	{"short rival, late", shortRivals + `'horizon':'1s','work':'uniform(0s,8s)'`,
+	{"short rival, late", shortRivals + `'horizon':'1s','warm-up':'0s','work':'uniform(0s,8s)'`,
 		Unprotected, UnlockedApplied, 1e-9 * 0.53 / 8, 0.08},
 	{"overrun and steps", picture, Check, UnlockedApplied, 1.026e-3, 0.1},
 }

@@ -68,6 +68,7 @@ func TestThePublishedEngineAgrees(t *testing.T) {
 	var sums lease.Counts
 	for seed := range seeds(49) {
 		p, variant := lease.Default(), variants[int(seed)%len(variants)]
+		p.End = lease.EndCut
 		variant.change(&p)
 		s := lease.Draw(&p, seed)
 		for _, posture := range lease.Postures() {

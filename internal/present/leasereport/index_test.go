@@ -68,7 +68,7 @@ func TestSentencesFollowTheParameters(t *testing.T) {
 			[]string{"The margin aborts", "Four writes"}},
 		"own margin": {func(p *lease.Params) { p.Margin, p.Clock = 333*time.Millisecond, lease.Monotonic },
 			[]string{"with 333 ms or less left", "Margin 0.333 s", "does not step"}, []string{"Use a monotonic"}},
-		"no writes": {func(p *lease.Params) { p.Horizon = time.Millisecond },
+		"no writes": {func(p *lease.Params) { p.Horizon, p.End = time.Millisecond, lease.EndCut },
 			[]string{"cannot tell", "No write was unlocked"}, []string{"NaN", "Four writes"}},
 	} {
 		t.Run(name, func(t *testing.T) {

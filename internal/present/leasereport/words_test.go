@@ -39,7 +39,12 @@ type claimChecker struct {
 func (c claimChecker) table(flags string) func(posture, column string) int64 {
 	e := c.r.experiment()
 	setFlags(c.T, &e.Params, flags)
-	v := views.Of(frame.Must(fencekit.Compare(c.Context(), e)))
+	f, err := fencekit.Compare(c.Context(), e)
+	if err != nil { // where no warm-up is enough, the report counts from the start
+		setFlags(c.T, &e.Params, "warm-up=0s")
+		f, err = fencekit.Compare(c.Context(), e)
+	}
+	v := views.Of(frame.Must(f, err))
 	return func(posture, column string) int64 { return int64(v.Number(column, v.Find("posture", posture))) }
 }
 

@@ -36,9 +36,10 @@ func TestTheOriginListsTheValuesThatRan(t *testing.T) {
 	WriteFile(t, "fast.csv", fastPauses)
 	for _, c := range []struct{ args, varied, fixed string }{
 		{"compare --lease 5s", "null", `"lease":"5s"`},
-		{"grid --vary lease=5s,10s", `{"lease":["5s","10s"],"warm-up":["0s","1m15s"]}`, `"work":"uniform(0.13,0.95)"`},
-		{"grid --vary lease=5s --vary clients=2,4", `{"clients":[2,4],"warm-up":["0s","1m0s"]}`, `"lease":"5s"`},
-		{"grid --vary failover-loses=1-2,1-3", `{"failover-loses":[[1,2],[1,3]]}`, `"lease":"3s"`},
+		{"grid --vary lease=5s,10s --work uniform(0.13,0.95)", `{"lease":["5s","10s"],"warm-up":["0s","1m15s"]}`,
+			`"work":"uniform(0.13,0.95)"`},
+		{"grid --vary lease=5s --vary clients=2,4", `{"clients":[2,4]}`, `"lease":"5s"`},
+		{"grid --vary failover-loses=1-2,1-3 --failover lossy --warm-up 0s", `{"failover-loses":[[1,2],[1,3]]}`, `"lease":"3s"`},
 		{"grid --vary pause=file(slow.csv),file(fast.csv)",
 			`{"pause-rate":[0.02,0.2],"pause":["file(slow.csv,pause_ms)","file(fast.csv,pause_ms)"]}`, `"lease":"3s"`},
 		{"margin --margins 100ms,1s", `{"margin":["100ms","1s"]}`, `"lease":"3s"`},

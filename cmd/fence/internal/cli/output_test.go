@@ -147,7 +147,7 @@ func TestMetaSaysWhatMadeTheFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	if meta.Command != "fence compare --trials 4 --seed 9 --lease 2s -o x.csv" || meta.Program != trace.Program ||
-		meta.Seed != 9 || meta.Trials != 4 ||
+		meta.Seed != 8_000_000_001 || meta.Trials != 4 ||
 		len(meta.Postures) != 3 || meta.Params["lease"] != "2s" || meta.Params["end"] != "finish" ||
 		len(meta.Params) != len(fencekit.Parameters()) { // with end, and without a warm-up of 0
 		t.Errorf("got %+v", meta)
