@@ -87,10 +87,10 @@ func TestBrowserVoilaShowsCaveatsAndPlainText(t *testing.T) {
 	const caveat = "not below the lease"
 	s := newServer(t, voila, "/")
 	s.put(t, "caveats", voilaCaveatCell,
-		`study.Sweep("lease=3s,5s", "margin=0s,1s", "trials=10").Plot("margin", "abort_pct").By("lease")`,
+		`study.Sweep("lease=2s,5s", "margin=0s,1s", "trials=10").Plot("margin", "abort_pct").By("lease")`,
 		`nb.Interact(func(nb.Values) []any { return []any{"drawn"} }, nb.CheckBox("x", false));`)
 	p := s.open(t, "caveats")
-	p.says(1, "equal work")
+	p.says(1, "can overrun")
 	p.says(2, "nb.Tweak")
 	p.says(0, caveat)
 	p.says(0, "From $1 to $5")
