@@ -3,6 +3,7 @@ package frame
 import (
 	"errors"
 	"fmt"
+	"io"
 	"strconv"
 	"strings"
 
@@ -55,6 +56,16 @@ func parseError(err error) error {
 		return &ParseError{Line: 1, Column: 1, Reason: e.Error()}
 	}
 	return err
+}
+
+func checkInput(r io.Reader, maxField, maxRow int) error {
+	if maxField < 0 || maxRow < 0 {
+		return fmt.Errorf("max field = %d, max row = %d: must not be negative", maxField, maxRow)
+	}
+	if r == nil {
+		return errors.New("the reader is nil")
+	}
+	return nil
 }
 
 // cutShort cuts a text that is too long to be repeated in an error.

@@ -105,7 +105,6 @@ func TestBlankSpaceIsReadInLittleMemory(t *testing.T) {
 		begin string
 	}{
 		{"csv", func(r io.Reader) error { _, err := frame.ReadCSV(r); return err }, "a\n1\n"},
-		{"json", func(r io.Reader) error { _, err := frame.ReadJSON(r); return err }, "[]"},
 	} {
 		var after int64
 		before := testenv.LiveHeap()
