@@ -74,6 +74,12 @@ func (g Groups) keyColumns() []Column { return picked(g.frame.cols, g.keys) }
 // Len returns the number of groups.
 func (g Groups) Len() int { return len(g.first) }
 
+// Size returns the number of rows of group i, counted from 0.
+func (g Groups) Size(i int) int { return g.spans.size(i) }
+
+// Rows returns the numbers of the rows of group i in the original frame.
+func (g Groups) Rows(i int) []int { return slices.Clone(g.spans.of(i)) }
+
 // Keys returns the key columns, with one row per group.
 func (g Groups) Keys() Frame {
 	return Frame{cols: g.keyColumns()}.movingRows(func(c Column) Column { return c.pick(g.first) },
