@@ -145,6 +145,11 @@ func runColumns(f frame.Frame, column string) []string {
 // a table with a row per run, it computes them. Their sums tell [Omissions] what a summary of those rows leaves out.
 // It returns nil if no run is left out.
 func RunCounts(f frame.Frame) []frame.Column {
+	flags := []string{"ended", "hung", "violated", "no_leader"}
+	isEvidence := func(name string) bool { return strings.HasSuffix(name, "_runs") || slices.Contains(flags, name) }
+	if !slices.ContainsFunc(f.Columns(), isEvidence) {
+		return nil
+	}
 	var columns []frame.Column
 	runs := slices.Repeat([]int64{1}, f.Rows())
 	if has(f, "runs") {
