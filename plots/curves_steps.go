@@ -13,7 +13,7 @@ import (
 // and the last step is as wide as the one before it.
 func (d *curvesData) findStepEnds(t *table) []float64 {
 	if c, err := t.f.Column(rowinfo.StepEnds(t.f, d.o.X)); err == nil {
-		if ends := chart.Finite(rowinfo.Numbers(c)); len(ends) == len(d.xs) {
+		if ends := chart.Finite(c.Floats()); len(ends) == len(d.xs) {
 			return ends
 		}
 	}

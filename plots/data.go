@@ -100,7 +100,7 @@ func numbersOf(c frame.Column) ([]float64, error) {
 	if c.Kind() == frame.String || c.Kind() == frame.Bool || c.Kind() == 0 {
 		return nil, fmt.Errorf("has type %v; must hold numbers or durations", c.Kind())
 	}
-	return rowinfo.Numbers(c), nil
+	return c.Floats(), nil
 }
 
 // numbers returns the numbers of a column, none of which may be missing, NaN or infinite.

@@ -8,7 +8,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/internal/arith"
 	"fence/internal/evidence"
-	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/chart"
 	"fence/plots/internal/numfmt"
@@ -32,7 +31,7 @@ func (t *table) hideInfinities(column, low, high string) (rows []int) {
 		if err != nil || c.Kind() != frame.Float {
 			continue
 		}
-		isInfinite := sliceutil.Map(rowinfo.Numbers(c), func(x float64) bool { return math.IsInf(x, 0) })
+		isInfinite := sliceutil.Map(c.Floats(), func(x float64) bool { return math.IsInf(x, 0) })
 		if !slices.Contains(isInfinite, true) {
 			continue
 		}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
-	"fence/internal/experiment/rowinfo"
 )
 
 func TestConcatAlignsTimesInAnyUnitAndOrder(t *testing.T) {
@@ -30,7 +29,7 @@ func TestConcatAlignsTimesInAnyUnitAndOrder(t *testing.T) {
 			if n := both.combinations(both.column("margin_ms").Name); n != 2 {
 				t.Errorf("tables %d and %d have %d margins", i, j, n)
 			}
-			got := rowinfo.Numbers(both.Select("margin_ms").column("margin_ms"))
+			got := both.Select("margin_ms").column("margin_ms").Floats()
 			checkClose(t, "margins", got, []float64{0, 1001, 0, 1001})
 			c := both.column("abort_pct")
 			if (i == 0 || j == 0) &&

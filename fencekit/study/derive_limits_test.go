@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
-	"fence/internal/experiment/rowinfo"
 )
 
 // twoEstimates returns a row with a = 30.5 [29.8, 32] and b = 31 [30.9, 31.2].
@@ -39,7 +38,7 @@ func TestDerivedLimitsOfFunctionsThatTurn(t *testing.T) {
 	} {
 		got := twoEstimates().Derive("y", func(r Record) float64 { return c.f(r.Float("a"), r.Float("b")) })
 		for name, want := range map[string]float64{"y_low": c.low, "y_high": c.high} {
-			x := rowinfo.Numbers(got.column(name))[0]
+			x := got.column(name).Floats()[0]
 			if math.IsNaN(x) != math.IsNaN(want) || math.Abs(x-want) > 1e-7 { // a smooth minimum has half the digits
 				t.Errorf("%s: %s is %v, want %v", c.name, name, x, want)
 			}

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"fence/fencekit/locks"
-	"fence/internal/experiment/rowinfo"
 )
 
 func TestLeastEvaluatesExpressions(t *testing.T) {
@@ -23,12 +22,12 @@ func TestLeastEvaluatesExpressions(t *testing.T) {
 	} {
 		table := sweepWith(common + c.words)
 		for _, table := range []Table{table, savedAndRead(t, table)} {
-			checkClose(t, c.words, rowinfo.Numbers(table.Least("margin", c.condition).column("margin")), c.want)
+			checkClose(t, c.words, table.Least("margin", c.condition).column("margin").Floats(), c.want)
 		}
 	}
 	found := SweepFamily(&locks.Family, "algorithm=plain", "lease=2s,4s", "renew=lease/2,lease/4", "lead=5s", "runs=2").
 		Least("renew", "runs>0")
-	checkClose(t, "in a family", rowinfo.Numbers(found.Plot("lease", "renew").y.column), []float64{500, 1000})
+	checkClose(t, "in a family", found.Plot("lease", "renew").y.column.Floats(), []float64{500, 1000})
 	if got := found.column("remark").Text(0); got != "renew = lease/4" {
 		t.Errorf("the remark is %q", got)
 	}

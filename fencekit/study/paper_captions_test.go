@@ -14,7 +14,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/locks"
 	"fence/internal/evidence"
-	"fence/internal/experiment/sweepspec"
 	"fence/internal/golden"
 )
 
@@ -184,8 +183,8 @@ func TestAMedianOfUnfinishedTakeoversHasItsRange(t *testing.T) {
 	groups := s.GroupBy("algorithm")
 	limits := func(m Table) (low, high float64) {
 		wantAll(t, "the heading", m.String(), "takeover (s)")
-		return sweepspec.Number(m.column("takeover_s_median_low"), 0),
-			sweepspec.Number(m.column("takeover_s_median_high"), 0)
+		return m.column("takeover_s_median_low").Float(0),
+			m.column("takeover_s_median_high").Float(0)
 	}
 	least, most := limits(groups.Summarise(frame.Median("takeover_s")))
 	low, high := limits(groups.Summarise(frame.Median("takeover_s").Interval()))

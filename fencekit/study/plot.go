@@ -135,7 +135,7 @@ func (t Table) labelPositions(column string, values []any) (positions []float64,
 		case named(c):
 			positions = append(positions, number("LabelPoints", c, v))
 		default:
-			positions = append(positions, sweepspec.Number(c, rows[0]))
+			positions = append(positions, c.Float(rows[0]))
 		}
 	}
 	return positions, nil

@@ -1,8 +1,8 @@
 package rowinfo
 
 import (
+	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"fence/fencekit/frame"
@@ -210,9 +210,11 @@ func omittedRuns(f frame.Frame, column string) (omissions []Omission, sources []
 // counts returns a column of whole numbers. A cell is 0 if it is missing or not a whole number.
 func counts(f frame.Frame, name string) []int64 {
 	values := make([]int64, f.Rows())
-	if c, err := f.Column(name); err == nil {
-		for row := range values {
-			values[row], _ = strconv.ParseInt(c.Text(row), 10, 64)
+	if c, err := f.Column(name); err == nil && (c.Kind() == frame.Int || c.Kind() == frame.Float) {
+		for row, x := range c.Floats() {
+			if x == math.Trunc(x) && math.Abs(x) < 1<<63 {
+				values[row] = int64(x)
+			}
 		}
 	}
 	return values
@@ -248,7 +250,7 @@ func Censored(f frame.Frame, c frame.Column) (atLeast []float64) {
 	if c.Name != "takeover_s" || RowNoun(f) != "takeovers" || !slices.Contains(RunCauses(f), unfinished) {
 		return nil
 	}
-	atLeast = Numbers(c)
+	atLeast = c.Floats()
 	observed, _ := frame.Col[float64](f, "observed_s")
 	for row, why := range RunCauses(f) {
 		if why == unfinished && c.Missing(row) {

@@ -1,0 +1,51 @@
+package frame
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"fence/internal/arith"
+)
+
+// Float returns cell i as a number in the column's [Column.Unit], so a time.Duration counts in milliseconds. True is 1
+// and false is 0. A missing cell and text are NaN.
+func (c Column) Float(i int) float64 {
+	if c.Missing(i) {
+		return math.NaN()
+	}
+	switch v := c.data.(type) {
+	case []float64:
+		return v[i]
+	case []int64:
+		return float64(v[i])
+	case []time.Duration:
+		return milliseconds(v[i])
+	case []bool:
+		return float64(arith.One[int](v[i]))
+	}
+	return math.NaN()
+}
+
+// Floats returns all cells as [Column.Float] does, in a new slice.
+func (c Column) Floats() []float64 {
+	var values []float64
+	switch v := c.data.(type) {
+	case []float64:
+		return append([]float64{}, v...)
+	case []int64, []bool:
+		values = c.floats()
+	case []time.Duration:
+		values = mapped(v, milliseconds)
+	default:
+		return slices.Repeat([]float64{math.NaN()}, c.Len())
+	}
+	for i, isMissing := range c.missing {
+		if isMissing {
+			values[i] = math.NaN()
+		}
+	}
+	return values
+}
+
+func milliseconds(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
