@@ -35,6 +35,29 @@ func One[N int | int64 | uint64](b bool) N {
 
 // Round rounds a number to a number of significant digits.
 func Round(x float64, digits int) float64 {
+	// Powers of ten up to 1e22 and whole numbers up to 1e15 are exact, so their quotient is the nearest float.
+	_, exponent := math.Frexp(x)
+	decimals := digits - 1 - (exponent-1)*78913>>18 // the factor is log10(2), so this is at most 1 too large
+	if x != 0 && digits >= 1 && digits <= 15 && decimals >= 1 && decimals <= 22 {
+		scale := powersOfTen[decimals]
+		if math.Abs(x)*scale >= powersOfTen[digits] {
+			scale = powersOfTen[decimals-1]
+		}
+		whole := math.RoundToEven(x * scale)
+		if math.Abs(math.FMA(x, scale, -whole)) < 0.499 { // only the text below decides a tie
+			return whole / scale
+		}
+	}
+	if x == 0 || math.IsNaN(x) {
+		return x
+	}
+	return roundAsText(x, digits)
+}
+
+var powersOfTen = [...]float64{1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15,
+	1e16, 1e17, 1e18, 1e19, 1e20, 1e21, 1e22}
+
+func roundAsText(x float64, digits int) float64 {
 	rounded, err := strconv.ParseFloat(strconv.FormatFloat(x, 'e', digits-1, 64), 64)
 	if err != nil {
 		return x // the largest floats round to infinity
