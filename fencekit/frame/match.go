@@ -32,7 +32,8 @@ func matchKeys(left, right []Column, leftRows, rightRows int) (*matching, error)
 		return nil, err
 	}
 	m := &matching{keys: both.cols}
-	of, first := codes(m.keys, leftRows+rightRows)
+	meanings := tabulated(len(left), func(k int) Column { return joinKeyOf(m.keys[k], left[k], right[k]) })
+	of, first := codes(meanings, leftRows+rightRows)
 	m.left, m.right, m.first = of[:leftRows], of[leftRows:], first
 	m.lefts, m.byKey = make([]int, len(first)), spansOf(m.right, len(first))
 	for _, key := range m.left {
