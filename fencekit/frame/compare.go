@@ -118,6 +118,8 @@ func (c Column) compareText(want string, signs []float64) error {
 		return err
 	case !isText || isAmbiguous(err):
 		return err
+	case err == nil && len(texts) > 0:
+		return errors.New("only some of the times have a date or a zone, so their order is not known")
 	}
 	for i, text := range texts {
 		signs[i] = float64(strings.Compare(text, want))
