@@ -24,9 +24,9 @@ import (
 // [Table.Least]. The baseline of a difference is drawn as 0. A ring marks a mean that leaves out runs or trials. For
 // rows without events, see [Figure.LogY]. Outside a sweep, a line also breaks at a gap in regular samples.
 //
-// If the table declares no parameters, and the columns before x identify its rows, Plot takes those columns as the
-// parameters, says so in the caption, and warns on saving. Rows that are already sorted by x are joined from left to
-// right instead. Plot never follows a column that only numbers the rows, such as run or id.
+// If the table declares no numeric parameter, the points are joined from left to right, unless x turns back from row to
+// row while an earlier column keeps rising. Then Plot follows that column, says so in the caption, and warns on saving.
+// It never follows a column whose name says that it only numbers the rows, such as run or id.
 func (t Table) Plot(x, y string) Figure {
 	t = t.asking(x, y).withNumbers(x)
 	var unixTimes frame.Column
