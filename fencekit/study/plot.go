@@ -96,8 +96,7 @@ func curves(f Figure) (*plots.Figure, error) {
 	if len(by) > 0 {
 		chart.By, chart.AndBy = by[0], by[1:]
 	}
-	keys := slices.Concat([]string{cmp.Or(along, x)}, by, f.facetColumns(), t.possibleParameters(y))
-	chart.Joined = !f.points && t.combinations(keys...) == t.f.Rows()
+	chart.Joined = !f.points && t.canJoin(slices.Concat([]string{cmp.Or(along, x)}, by, f.facetColumns()), y)
 	chart.Bands = f.intervals == "bands" || f.intervals == "" && chart.Joined && !f.x.hasNames() && along == ""
 	if f.labelPoints {
 		chart.Labels = cmp.Or(along, x)
@@ -109,12 +108,19 @@ func curves(f Figure) (*plots.Figure, error) {
 	return chart.Figure(f.captioned(t, by[:min(1, len(by))]...))
 }
 
+// canJoin reports whether the keys give each point its own place on a curve. Without declared parameters, a few repeats
+// are chance, as among timestamps. Many show a grid, which other columns may divide into curves.
+func (t Table) canJoin(keys []string, y string) bool {
+	repeats := t.f.Rows() - t.combinations(keys...)
+	if repeats == 0 || t.parameters != nil {
+		return repeats == 0
+	}
+	return 10*repeats < t.f.Rows() || t.combinations(slices.Concat(keys, t.possibleParameters(y))...) == t.f.Rows()
+}
+
 // possibleParameters guesses the parameters of a table that declares none. They are the columns that come before the
 // given result or hold names, and in which some value repeats.
 func (t Table) possibleParameters(result string) (names []string) {
-	if t.parameters != nil {
-		return nil
-	}
 	last := slices.Index(t.f.Columns(), result)
 	for i, name := range t.f.Columns() {
 		if (i < last || named(t.column(name))) && t.combinations(name) < t.f.Rows() {
