@@ -39,11 +39,7 @@ func round(x vg.Length, perPoint float64) vg.Length {
 // corners of a marker then move by the same round amount between two states, which is stored once. A point inside the
 // canvas stays inside it.
 func SnapAll(c draw.Canvas, points []vg.Point) {
-	inner := c.Canvas
-	for nested, ok := inner.(draw.Canvas); ok; nested, ok = inner.(draw.Canvas) {
-		inner = nested.Canvas
-	}
-	if _, ok := inner.(roundingCanvas); !ok {
+	if _, ok := Innermost(c).(roundingCanvas); !ok {
 		return
 	}
 	for i, at := range points {
@@ -51,4 +47,13 @@ func SnapAll(c draw.Canvas, points []vg.Point) {
 			points[i] = snapped
 		}
 	}
+}
+
+// Innermost returns the canvas of which c is a part.
+func Innermost(c draw.Canvas) vg.Canvas {
+	inner := c.Canvas
+	for nested, ok := inner.(draw.Canvas); ok; nested, ok = inner.(draw.Canvas) {
+		inner = nested.Canvas
+	}
+	return inner
 }

@@ -239,3 +239,11 @@ func (r *Raster) along(u0, u1, v0, v1, width float64, stepU, stepV, countU, coun
 		}
 	}
 }
+
+// RasterOf returns p.Raster if c is the image itself, and nil if c only measures or records what is drawn.
+func (p *Renderer) RasterOf(c draw.Canvas) *Raster {
+	if _, isImage := Innermost(c).(*stableCanvas); isImage {
+		return p.Raster
+	}
+	return nil
+}
