@@ -48,8 +48,7 @@ func (t *table) groupsOf(column string, read func(string) []float64, options gro
 	t.checkGrouping(g, options)
 	causes, noun := rowinfo.RunCauses(t.f), rowinfo.RowNoun(t.f)
 	return g, sliceutil.Map(g.series, func(s series) valueGroup {
-		group := valueGroup{series: s, sorted: chart.Finite(valuesAt(values, s.rows))}
-		slices.Sort(group.sorted)
+		group := valueGroup{series: s, sorted: sortedValues(chart.Finite(valuesAt(values, s.rows)))}
 		if missing := sliceutil.Where(s.rows, func(row int) bool { return math.IsNaN(values[row]) }); missing != nil {
 			why := sliceutil.Distinct(sliceutil.Map(missing, func(row int) string { return causes[row] }))
 			group.omission = rowinfo.Omission{

@@ -120,7 +120,7 @@ const RunningTotal = "applied_total"
 func Reasons(f frame.Frame, column string) []string {
 	reasons := make([]string, f.Rows())
 	c, err := f.Column(column)
-	if err != nil {
+	if err != nil || !c.HasMissing() {
 		return reasons
 	}
 	verdicts, omissions, causes := verdictsOf(f), Omissions(f, column), RunCauses(f)
