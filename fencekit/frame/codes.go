@@ -1,6 +1,7 @@
 package frame
 
 import (
+	"strings"
 	"time"
 
 	"fence/internal/arith"
@@ -155,13 +156,16 @@ func numberedText(values []string, missing []bool) (of []int32, first []int) {
 			continue
 		}
 		at := place(glance(v))
-		if n := latest[at]; n > 0 && values[first[n-1]] == v {
+		if n := latest[at]; n > 0 && len(first) <= fewTexts && values[first[n-1]] == v {
 			of[i] = n - 1
 			continue
 		}
 		n, ok := byKey[v]
 		if !ok {
 			n = int32(len(first))
+			if len(first) < mostCopiedTexts { // copies lie close together, whereas the cells are spread over a file
+				v = strings.Clone(v)
+			}
 			byKey[v] = n
 			first = append(first, i)
 		}
@@ -169,6 +173,9 @@ func numberedText(values []string, missing []bool) (of []int32, first []int) {
 	}
 	return of, first
 }
+
+// Among more than fewTexts, the latest finds seldom help. Among more than mostCopiedTexts, copies do not.
+const fewTexts, mostCopiedTexts = 256, 1 << 15
 
 // glance returns what tells most labels apart at little cost: their length and three of their bytes.
 func glance(s string) uint64 {
