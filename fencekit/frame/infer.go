@@ -10,6 +10,7 @@ import (
 
 	"fence/internal/arith"
 	"fence/internal/input/duration"
+	"fence/internal/sliceutil"
 )
 
 // gatherer collects the cells of one column while a text is read.
@@ -61,8 +62,8 @@ const (
 func (c *textCells) add(text string, quoted bool) error {
 	c.text.Grow(len(text)) // doubles, where append adds a quarter
 	c.text.WriteString(text)
-	c.ends = append(c.ends, c.text.Len())
-	c.flags = append(c.flags, uint8(arith.One[int](quoted)*flagQuoted))
+	c.ends = sliceutil.Push(c.ends, c.text.Len())
+	c.flags = sliceutil.Push(c.flags, uint8(arith.One[int](quoted)*flagQuoted))
 	return nil
 }
 
@@ -159,7 +160,12 @@ func (c *textCells) infer(missing func(text string, flags uint8) bool, kinds ...
 }
 
 // trimBlanks returns a field without the blanks and tabs around it.
-func trimBlanks(text string) string { return strings.Trim(text, " \t") }
+func trimBlanks(text string) string {
+	if text != "" && text[0] > ' ' && text[len(text)-1] > ' ' {
+		return text
+	}
+	return strings.Trim(text, " \t")
+}
 
 var errLoses = errors.New("conversion would lose the original formatting")
 
