@@ -2,7 +2,6 @@ package plots
 
 import (
 	"math"
-	"slices"
 
 	"fence/internal/sliceutil"
 )
@@ -15,7 +14,7 @@ const longSeries = 30
 func (d *curvesData) findGaps(isClock bool) map[int]bool {
 	resumes := map[int]bool{}
 	for _, s := range d.series {
-		var steps []float64
+		steps := make([]float64, 0, len(s.rows))
 		for k := 1; k < len(s.rows); k++ {
 			steps = append(steps, d.xs[s.rows[k]]-d.xs[s.rows[k-1]])
 		}
@@ -36,7 +35,7 @@ func samplingPeriod(steps []float64) float64 {
 	if len(steps) == 0 {
 		return 0
 	}
-	median := slices.Sorted(slices.Values(steps))[len(steps)/2]
+	median := sortedValues(steps)[len(steps)/2]
 	regular := sliceutil.Count(steps, func(step float64) bool { return math.Abs(step-median) <= 0.1*median })
 	span := sliceutil.Sum(steps)
 	if 5*regular < 4*len(steps) || regular < longSeries && float64(regular)*median < span/2 {
@@ -47,6 +46,9 @@ func samplingPeriod(steps []float64) float64 {
 
 // gapSentence says where lines break because samples are missing.
 func (d *curvesData) gapSentence(place func(row int) string) string {
+	if len(d.resumes) == 0 {
+		return ""
+	}
 	rows := sliceutil.Where(d.all(), func(row int) bool { return d.resumes[row] })
 	if rows == nil {
 		return ""

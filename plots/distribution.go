@@ -46,7 +46,11 @@ func (t *table) groupsOf(column string, read func(string) []float64, options gro
 		return g, nil
 	}
 	t.checkGrouping(g, options)
-	causes, noun := rowinfo.RunCauses(t.f), rowinfo.RowNoun(t.f)
+	var causes []string
+	noun := rowinfo.RowNoun(t.f)
+	if slices.ContainsFunc(values, math.IsNaN) {
+		causes = rowinfo.RunCauses(t.f)
+	}
 	return g, sliceutil.Map(g.series, func(s series) valueGroup {
 		group := valueGroup{series: s, sorted: sortedValues(chart.Finite(valuesAt(values, s.rows)))}
 		if missing := sliceutil.Where(s.rows, func(row int) bool { return math.IsNaN(values[row]) }); missing != nil {
