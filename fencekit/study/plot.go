@@ -111,6 +111,9 @@ func curves(f Figure) (*plots.Figure, error) {
 // canJoin reports whether the keys give each point its own place on a curve. Without declared parameters, a few repeats
 // are chance, as among timestamps. Many show a grid, which other columns may divide into curves.
 func (t Table) canJoin(keys []string, y string) bool {
+	if times, ok := rowinfo.TimesOf(t.column(keys[0])); ok { // numbers are much faster to group than distinct texts
+		t = t.withColumn(frame.Floats(keys[0], times.Seconds))
+	}
 	repeats := t.f.Rows() - t.combinations(keys...)
 	if repeats == 0 || t.parameters != nil {
 		return repeats == 0
