@@ -9,7 +9,6 @@ import (
 	"fence/internal/colname"
 	"fence/internal/evidence"
 	"fence/internal/evidence/recorded"
-	"fence/internal/experiment/rowinfo"
 )
 
 // The functions in this file classify columns by their roles, which survive every operation and file.
@@ -55,8 +54,8 @@ func (t Table) withLimitsOfSums(words ...string) Table {
 			if err != nil {
 				break
 			}
-			values := rowinfo.Numbers(perTrial)
-			for row, trials := range rowinfo.Numbers(t.column("trials")) {
+			values := perTrial.Floats()
+			for row, trials := range t.column("trials").Floats() {
 				values[row] *= trials
 			}
 			limit := frame.Floats(c.Name+end, values)
