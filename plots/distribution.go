@@ -7,6 +7,7 @@ import (
 	"sort"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/interval"
 	"fence/internal/evidence"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
@@ -104,6 +105,12 @@ func (g valueGroup) quantileRange(share float64) valueRange {
 	at := func(i int) float64 {
 		if i < 0 || i >= len(g.sorted) {
 			return math.NaN()
+		}
+		if share == 0.5 && g.size()%2 == 0 { // as frame.Median does; the step at one half passes through that value
+			if i+1 == len(g.sorted) {
+				return math.NaN()
+			}
+			return interval.Between(g.sorted[i], g.sorted[i+1], 0.5)
 		}
 		return g.sorted[i]
 	}

@@ -17,9 +17,7 @@ import (
 	"fence/fencekit/frame/arrowio"
 	"fence/fencekit/frame/parquetio"
 	"fence/internal/input/infile"
-	cells "fence/internal/input/table"
 	"fence/internal/input/textfile"
-	"fence/internal/private"
 )
 
 // conversion is one run of the program.
@@ -68,9 +66,6 @@ func (c *conversion) run(args []string) error {
 	}
 	for _, remark := range t.Remarks() {
 		fmt.Fprintf(c.a.stderr, "fence-parquet: %s: %s\n", frame.Printable(args[0], false), remark)
-	}
-	if !c.sheet && bool(private.Get[cells.Cautious](t)) {
-		c.a.say("add --sheet to drop rows of totals and to read cells such as 12 ms as durations")
 	}
 	if to == "" {
 		return c.show(args[0], t)

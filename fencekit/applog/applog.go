@@ -85,6 +85,7 @@ import (
 	"unicode"
 
 	"fence/fencekit/trace"
+	"fence/internal/input/table"
 	"fence/internal/input/textfile"
 	"fence/internal/sliceutil"
 )
@@ -224,7 +225,7 @@ func (r *reader) take(row record) error {
 		r.noteHost(cmp.Or(row.host, r.file.Host))
 	}
 	for _, c := range row.cells {
-		if c.text = strings.TrimSpace(textfile.Uncoloured(c.text)); isMissing(c.text) {
+		if c.text = strings.TrimSpace(textfile.Uncoloured(c.text)); table.IsGap(c.text) {
 			continue
 		}
 		c.rows++
@@ -277,14 +278,6 @@ func (r *reader) matters(e *trace.Event) bool {
 	}
 	is := r.roleOf(e)
 	return is == loses || is == unclear && lockWord.MatchString(string(e.Kind))
-}
-
-func isMissing(text string) bool {
-	switch text {
-	case "", "-", "NaN", "n/a", "N/A", "null", "NULL", `\N`, "<nil>":
-		return true
-	}
-	return false
 }
 
 // set puts a cell where its field belongs.

@@ -20,14 +20,19 @@ func ColumnOf[E any, T Value](name string, elements []E, value func(E) T) Column
 // is not T.
 func Cell[T Value](f Frame, name string, row int) (T, error) {
 	var zero T
-	_, v, err := typed[T](f, name)
+	i, err := f.index(name)
+	var v []T
+	if err == nil && row >= 0 && row < f.Rows() {
+		_, v, err = typed[T](Frame{cols: []Column{f.cols[i].slice(row, row+1)}}, name)
+	} else if err == nil {
+		if _, _, err = typed[T](f.Head(0), name); err == nil {
+			err = fmt.Errorf("row %d of column %q is out of range: %s", row, name, f.rowRange())
+		}
+	}
 	if err != nil {
 		return zero, pkg.Errorf("cell: %w", err)
 	}
-	if row < 0 || row >= len(v) {
-		return zero, pkg.Errorf("cell: row %d of column %q is out of range: %s", row, name, f.rowRange())
-	}
-	return v[row], nil
+	return v[0], nil
 }
 
 // Must returns v if err is nil, and panics with err otherwise. It is meant for notebook cells, where the panic stops
@@ -45,7 +50,7 @@ func typed[T Value](f Frame, name string) (Column, []T, error) {
 	if err != nil {
 		return Column{}, nil, err
 	}
-	v, ok := f.cols[i].data.([]T)
+	v, ok := valuesIn[T](f.cols[i])
 	if !ok {
 		return Column{}, nil, fmt.Errorf("column %q holds %v, not %v", name, f.cols[i].Kind(), kindOf[T]())
 	}

@@ -65,7 +65,7 @@ func (c *Cells[T]) add(v T, missing bool) {
 // column returns the cells so far. It shares them: cells are only ever added behind the end that the column knows.
 func (c *Cells[T]) column() Column {
 	n := len(c.values)
-	out := Column{Name: c.name, Meta: c.meta, data: c.values[:n:n]}
+	out := Column{Name: c.name, Meta: c.meta, data: stored(c.values[:n:n])}
 	if c.missing != nil {
 		out.missing = c.missing[:n:n]
 	}

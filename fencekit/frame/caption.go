@@ -98,7 +98,7 @@ func (f Frame) describeRows(marked []bool) string {
 		if c.role.Kind != RoleParameter {
 			continue
 		}
-		valueOf, first := c.codes()
+		valueOf, first := c.Codes()
 		separates := true
 		for row, value := range valueOf {
 			separates = separates && marked[row] == marked[first[value]]

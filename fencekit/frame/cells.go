@@ -49,3 +49,19 @@ func (c Column) Floats() []float64 {
 }
 
 func milliseconds(d time.Duration) float64 { return float64(d) / float64(time.Millisecond) }
+
+// Scaled returns a column of floats that are factor times those of [Column.Floats]. They are rounded to 15 digits, so
+// that equal times in different units become equal numbers.
+func (c Column) Scaled(factor float64) Column {
+	values := c.Floats()
+	if factor != 1 {
+		for i, x := range values {
+			if factor == 1e-3 && x == math.Trunc(x) && math.Abs(x) < 1e14 { // the quotient has few digits already
+				values[i] = x / 1000
+			} else {
+				values[i] = arith.Round(x*factor, 15)
+			}
+		}
+	}
+	return fresh(c.Name, values)
+}

@@ -2,7 +2,6 @@ package frame
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -10,16 +9,15 @@ import (
 	"strings"
 	"time"
 
+	"fence/internal/arith"
 	"fence/internal/colname"
 	"fence/internal/input/duration"
-	"fence/internal/input/timestamp"
-	"fence/internal/sliceutil"
 )
 
-// This file decides which cells are equal, and what their order is. Dates and versions stay text, so that every file
-// keeps their spelling. They get whole numbers as keys when they are compared.
+// This file decides which cells are equal, and what their order is. Dates, versions and amounts stay text, so that
+// every file keeps their spelling. They get whole numbers as keys when they are compared.
 
-// Parse reads a value that a user has typed, and returns it as a column of one cell for [Column.Compare]. A number is
+// Parse reads a value that a user has typed, and returns it as a column of one cell for [Column.Meets]. A number is
 // in the unit of c. A duration or a percentage is converted to that unit. A whole number stays exact.
 func (c Column) Parse(text string) (Column, error) {
 	switch c.Kind() {
@@ -30,14 +28,14 @@ func (c Column) Parse(text string) (Column, error) {
 		return Bools(c.Name, []bool{b}), err
 	}
 	number := strings.ReplaceAll(text, " ", "")
-	if c.Unit() == "%" {
-		number = strings.TrimSuffix(number, "%")
-	}
 	if n, err := strconv.ParseInt(number, 10, 64); err == nil && c.Kind() == Int {
 		return Ints(c.Name, []int64{n}), nil
 	}
 	if x, err := strconv.ParseFloat(number, 64); err == nil {
 		return Floats(c.Name, []float64{x}), nil
+	}
+	if a, ok := parseAmount(number); ok && a.unit == c.Unit() && !math.IsNaN(a.value) {
+		return Floats(c.Name, []float64{a.value}), nil
 	}
 	d, err := duration.Parse(number)
 	switch unit := colname.Time(c.Unit()); {
@@ -52,178 +50,180 @@ func (c Column) Parse(text string) (Column, error) {
 	}
 }
 
-// Compare returns -1, 0 or 1 for each cell that is below, equal to or above a result of [Column.Parse], and NaN for a
-// missing cell. The order is that of [Frame.Sort], except that fractions which agree in 14 digits are equal, since they
-// may come from a conversion of units. A column of Unix times can also be compared with a date, as text.
+// Meets reports for each cell whether it is =, <, <=, > or >= a result of [Column.Parse]. A missing cell is not. The
+// order is that of [Frame.Sort]. A fraction stands for the nearest cell if they agree in 14 digits, since either may
+// come from a conversion of units.
 //
-// It is an error if the cells are dates or versions and the value is not, or if the dates are ambiguous.
-func (c Column) Compare(value Column) ([]float64, error) {
-	signs := make([]float64, c.Len())
-	switch {
-	case value.Kind() == String:
-		if err := c.compareText(value.Text(0), signs); err != nil {
-			return nil, err
-		}
-	case c.Kind() == value.Kind() && c.Kind() != Float:
-		keyOf, want := c.keyOf(), value.keyOf()(0)
-		for i := range signs {
-			signs[i] = float64(cmp.Compare(keyOf(i), want))
-		}
+// A time without a zone is compared with what each cell's own clock shows. A column of Unix times can be compared with
+// a date, as text. It is an error if the cells are dates or versions and the value is not, or if they have no order.
+func (c Column) Meets(operator string, value Column) (keep []bool, err error) {
+	if !slices.Contains([]string{"=", "<", "<=", ">", ">="}, operator) {
+		return nil, fmt.Errorf("operator = %q: must be =, <, <=, > or >=", operator)
+	}
+	wanted := signs{operator[0] == '<', strings.HasSuffix(operator, "="), operator[0] == '>'}
+	switch kind := value.Kind(); {
+	case kind == String:
+		keep, err = c.meetsText(wanted, value.Text(0))
+	case kind == Int && c.Kind() == Int:
+		keep = meeting(valuesOf[int64](c), wanted, valuesOf[int64](value)[0])
+	case kind == Duration && c.Kind() == Duration:
+		keep = meeting(valuesOf[time.Duration](c), wanted, valuesOf[time.Duration](value)[0])
 	default:
-		signs = c.Floats()
-		want := value.Float(0)
-		for i, x := range signs {
-			signs[i] = compareFloats(x, want)
+		values, isFloat := c.data.([]float64)
+		if !isFloat {
+			values = c.Floats()
 		}
+		if x := value.Float(0); math.IsNaN(x) || c.Kind() == String {
+			keep = make([]bool, len(values))
+		} else {
+			keep = meeting(values, wanted, snap(x, values))
+		}
+	}
+	if err != nil {
+		return nil, err
 	}
 	for i, isMissing := range c.missing {
-		if isMissing {
-			signs[i] = math.NaN()
+		keep[i] = keep[i] && !isMissing
+	}
+	return keep, nil
+}
+
+// signs says whether a cell is wanted if it is below, equal to or above a value.
+type signs [3]bool
+
+func meeting[T cmp.Ordered](values []T, wanted signs, value T) []bool {
+	keep := make([]bool, len(values))
+	for i, x := range values {
+		keep[i] = wanted[arith.One[int](x >= value)+arith.One[int](x > value)]
+	}
+	return keep
+}
+
+// snap returns the value that is nearest to x, if they differ only by rounding, and otherwise x.
+func snap(x float64, values []float64) float64 {
+	nearest, gap := x, 1e-14*math.Abs(x)
+	for _, y := range values {
+		if d := math.Abs(y - x); d <= gap && d < math.Inf(1) && (d == 0 || x != math.Trunc(x) || y != math.Trunc(y)) {
+			if d < gap || y < nearest {
+				nearest, gap = y, d
+			}
 		}
 	}
-	return signs, nil
+	return nearest
 }
 
-func compareFloats(x, y float64) float64 {
-	difference := x - y
-	switch {
-	case x == y:
-		return 0
-	case math.Abs(difference) < 1e-14*math.Abs(y) && (x != math.Trunc(x) || y != math.Trunc(y)):
-		return 0
-	case math.IsNaN(difference):
-		return math.NaN()
-	}
-	return math.Copysign(1, difference)
-}
-
-func (c Column) compareText(want string, signs []float64) error {
-	texts, isText := c.data.([]string)
+func (c Column) meetsText(wanted signs, value string) ([]bool, error) {
+	t, isText := c.data.(texts)
+	compare := strings.Compare
 	if c.HasVersions() {
-		if !isVersion(want) {
-			return fmt.Errorf("%q: must be a version, such as 3.9", want)
+		if !isVersion(value) {
+			return nil, fmt.Errorf("%q: must be a version, such as 3.9", value)
 		}
-		for i, text := range texts {
-			signs[i] = float64(compareVersions(text, want))
+		compare = compareVersions
+	} else if line, err := c.timeline(); err == nil && c.Len() > 0 {
+		return line.meets(wanted, value)
+	} else if !isText || isAmbiguous(err) {
+		return nil, err
+	} else if wanted[0] || wanted[2] {
+		numbers, err := c.Numbers()
+		if err != nil {
+			return nil, err
 		}
-		return nil
-	}
-	stamps, err := c.stamps()
-	switch {
-	case err == nil && stamps.Alike:
-		at, err := stamps.Parse(want)
-		for i, t := range stamps.Times {
-			signs[i] = float64(t.Compare(at))
+		if numbers.Kind() != String {
+			x, err := numbers.Parse(value)
+			if numbers.Kind() == Duration && x.Kind() != Duration {
+				err = fmt.Errorf("%q: must be a duration with its unit, such as 250ms", value)
+			}
+			if err != nil {
+				return nil, err
+			}
+			return numbers.Meets(wanted.operator(), x)
 		}
-		return err
-	case !isText || isAmbiguous(err):
-		return err
-	case err == nil && len(texts) > 0:
-		return errors.New("only some of the times have a date or a zone, so their order is not known")
 	}
-	for i, text := range texts {
-		signs[i] = float64(strings.Compare(text, want))
-	}
-	return nil
+	return mapTexts(t, func(word string) bool { return wanted[compare(word, value)+1] }), nil
 }
 
-// Times returns the cells of a column of dates, times or Unix times. One without a zone is in UTC, and a missing one is
-// the zero time. It is an error if a cell is no time, or if the column does not show the order of day and month.
-func (c Column) Times() ([]time.Time, error) {
-	stamps, err := c.stamps()
-	return stamps.Times, err
+func (s signs) operator() string {
+	return strings.Repeat("<", arith.One[int](s[0])) + strings.Repeat(">", arith.One[int](s[2])) +
+		strings.Repeat("=", arith.One[int](s[1]))
 }
 
-func (c Column) stamps() (timestamp.Column, error) {
-	if texts, ok := c.data.([]string); ok {
-		return c.dateOrders().ParseColumn(texts)
+// meanings returns a column of whole numbers that are equal and ordered as the cells are, if those are versions or
+// times. Otherwise it returns c, and the reason why they are no times.
+func (c Column) meanings() (Column, error) {
+	if c.Kind() != String {
+		return c, nil
 	}
-	stamps := timestamp.Column{Times: make([]time.Time, c.Len()), Alike: true}
-	own := colname.Time(c.Unit())
-	for i := range stamps.Times {
-		s, unit := timestamp.Unix(c.Text(i))
-		if !c.Missing(i) && (unit == 0 || own != 0 && own != unit) {
-			return timestamp.Column{}, fmt.Errorf("%q is not a date or time such as 2026-12-24", c.Text(i))
-		}
-		stamps.Times[i], stamps.First = s.Wall, cmp.Or(stamps.First, s)
+	if c.HasVersions() {
+		return c.ranks(compareVersions), nil
 	}
-	return stamps, nil
-}
-
-// dateOrders returns the orders of day and month that the notes of a column record, or 0.
-func (c Column) dateOrders() (orders timestamp.Order) {
-	for _, n := range (Frame{cols: []Column{c}}).Notes() {
-		orders |= timestamp.NotedOrder(n.Kind, n.Text)
+	line, err := c.timeline()
+	if err != nil || !line.Alike {
+		return c, err
 	}
-	return orders
+	c.data = line.keys()
+	return c, nil
 }
 
-func isAmbiguous(err error) bool {
-	e, ok := errors.AsType[*timestamp.DateError](err)
-	return ok && len(e.Readings) > 0
-}
-
-// comparable returns keys for a column of dates or versions, and any other column as it is. It accepts ambiguous dates
-// if all their readings have the same order.
+// comparable returns a column that is no text, and has the order of c.
 func (c Column) comparable() (Column, error) {
-	texts, isText := c.data.([]string)
-	if !isText {
-		return c, nil
-	}
-	if c.HasVersions() {
-		return c.versionKeys(), nil
-	}
-	stamps, err := c.stamps()
-	if err == nil && stamps.Alike {
-		return c.timeKeys(stamps.Times), nil
-	} else if _, areDates := errors.AsType[*timestamp.DateError](err); !areDates {
-		return c, nil
-	} else if !isAmbiguous(err) {
+	keys, err := c.meanings()
+	switch {
+	case keys.Kind() != String:
+		return keys, nil
+	case isAmbiguous(err):
+		return c.keysInAnyOrder()
+	case isOfDate(err):
 		return c, fmt.Errorf("column %q: %w", c.Name, err)
-	}
-	keys, all := c, sliceutil.UpTo(len(texts))
-	for _, order := range timestamp.Orders {
-		stamps, err := order.ParseColumn(texts)
-		if err != nil || !stamps.Alike {
-			continue
+	case err == nil && c.Len() > c.gaps():
+		if _, hasTimes := c.data.(texts).find(func(string) bool { return true }); hasTimes {
+			return c, fmt.Errorf("column %q: %w", c.Name, errUnlikeTimes)
 		}
-		own := c.timeKeys(stamps.Times)
-		if keys.Kind() == Int && !slices.Equal(own.sorted(all, false), keys.sorted(all, false)) {
-			return c, fmt.Errorf("column %q: the order of dates such as %q depends on which number is the month; "+
-				"write them like 2026-12-24", c.Name, cmp.Or(texts...))
-		}
-		keys = own
 	}
-	return keys, nil
+	numbers, err := c.Numbers()
+	if err != nil {
+		return c, err
+	}
+	if numbers.Kind() == String {
+		return c.ranks(strings.Compare), nil
+	}
+	value := func(row int) float64 { return numbers.Float(row) }
+	keys = c.ranksOfRows(func(a, b int) int { // 007 and 7 may be two names
+		return cmp.Or(cmp.Compare(value(a), value(b)), strings.Compare(c.Text(a), c.Text(b)))
+	})
+	return keys.WithMissing(numbers.missing), nil
 }
 
-// timeKeys returns the column with nanoseconds in place of its times, or microseconds if a year is too far away.
-func (c Column) timeKeys(times []time.Time) Column {
-	keys := make([]int64, len(times))
-	for i, t := range times {
-		if seconds := t.Unix(); (seconds < -9e9 || seconds > 9e9) && !c.Missing(i) {
-			keys = mapped(times, time.Time.UnixMicro)
-			break
+// ranks returns a text column with the ranks of its cells in their place.
+func (c Column) ranks(compare func(a, b string) int) Column {
+	t := c.data.(texts)
+	return c.ranksOfRows(func(a, b int) int { return compare(t.text(a), t.text(b)) })
+}
+
+// ranksOfRows is like ranks for a comparison of rows. It compares only one row of each text.
+func (c Column) ranksOfRows(compare func(a, b int) int) Column {
+	of, first := numbered(c.data.(texts).numbers(), nil)
+	slices.SortFunc(first, compare)
+	ranks := make([]int64, len(first))
+	for k, row := range first {
+		ranks[of[row]] = int64(k)
+		if k > 0 && compare(first[k-1], row) == 0 {
+			ranks[of[row]] = ranks[of[first[k-1]]]
 		}
-		keys[i] = t.UnixNano()
 	}
-	c.data = keys
+	c.data = picked(ranks, of)
 	return c
 }
 
 // joinKeyOf returns the cells by which a join matches. both has the cells of left above those of right.
 func joinKeyOf(both, left, right Column) Column {
-	if both.Kind() != String {
+	if both.Kind() != String || both.HasVersions() {
 		return both
 	}
-	if both.HasVersions() {
-		return both.versionKeys()
+	a, errA := left.timeline() // each side has its own order of day and month
+	b, errB := right.timeline()
+	if errA == nil && errB == nil && a.Alike && b.Alike && a.First.Has == b.First.Has && a.First.Zoned == b.First.Zoned {
+		both.data = timeKeys(append(a.times(), b.times()...))
 	}
-	a, errA := left.stamps()
-	b, errB := right.stamps()
-	areAlike := a.Alike && b.Alike && a.First.Has == b.First.Has && a.First.Zoned == b.First.Zoned
-	if errA != nil || errB != nil || !areAlike {
-		return both
-	}
-	return both.timeKeys(append(a.Times, b.Times...))
+	return both
 }

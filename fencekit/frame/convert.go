@@ -8,13 +8,14 @@ import (
 	"time"
 
 	"fence/internal/arith"
+	"fence/internal/input/table"
 )
 
 // Convert returns a copy of the frame with the named column converted to type T. The column keeps its position and
 // Meta, and missing cells stay missing. Conversions are lossless: it is an error if a value cannot be represented in T.
 //
 //	string to another kind   parsed like a CSV column of that kind: surrounding spaces are ignored, and an empty
-//	                         string, NA, N/A, NaN, nan, null, NULL, None and - become missing cells
+//	                         string and words such as n/a become missing cells
 //	int64 to float64         integers that a float64 represents exactly, which includes all up to 2^53
 //	float64 to int64         whole numbers in the range of int64
 //	bool to a number         true is 1 and false is 0
@@ -48,7 +49,7 @@ func (c Column) to(kind Kind) (Column, error) {
 	case from == String:
 		return c.parsed(kind)
 	case kind == String:
-		c.data = tabulated(c.Len(), c.Text)
+		c.data = intern(c.Len(), c.Text)
 		return c, nil
 	case from == Duration:
 		return c, errors.New("converting a duration needs a unit; use Map, for example with time.Duration.Seconds")
@@ -61,8 +62,7 @@ func (c Column) to(kind Kind) (Column, error) {
 
 // parsed reads strings as cells of a kind.
 func (c Column) parsed(kind Kind) (Column, error) {
-	texts := c.data.([]string)
-	c = c.WithMissing(mapped(texts, func(text string) bool { return isMissingText(trimBlanks(text)) }))
+	c = c.WithMissing(mapTexts(c.data.(texts), func(text string) bool { return table.IsGap(trimBlanks(text)) }))
 	switch kind {
 	case Float:
 		return eachTo(c, func(s string) (float64, error) { return parseFloat(trimBlanks(s)) })
@@ -121,7 +121,7 @@ func floatOf(n int64) (float64, error) {
 
 // eachTo converts the cells that are not missing, and reports the first that cannot be and how many more.
 func eachTo[A, B Value](c Column, convert func(A) (B, error)) (Column, error) {
-	values := c.data.([]A)
+	values := valuesOf[A](c)
 	out := make([]B, len(values))
 	var first error
 	bad := 0

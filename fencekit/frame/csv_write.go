@@ -82,9 +82,10 @@ func (f Frame) checkLabels() error {
 // checkStrings returns an error for the first cell that ReadCSV would refuse.
 func (f Frame) checkStrings() error {
 	for _, c := range f.cols {
-		values, _ := c.data.([]string)
-		if i := slices.IndexFunc(values, func(s string) bool { return !isText(s) }); i >= 0 {
-			return fmt.Errorf("column %q, row %d: %s has a NUL byte or is not UTF-8", c.Name, i, quoted(values[i]))
+		t, _ := c.data.(texts)
+		if word, found := t.find(func(s string) bool { return !isText(s) }); found {
+			row := slices.Index(t.strings(), word)
+			return fmt.Errorf("column %q, row %d: %s has a NUL byte or is not UTF-8", c.Name, row, quoted(word))
 		}
 	}
 	return nil
@@ -99,8 +100,9 @@ func (f Frame) writeCSV(b *bufio.Writer, comma byte) {
 	}
 	needs := func(text string) bool { return table.NeedsGuardedHeader(text, comma) }
 	guarded := slices.ContainsFunc(f.cols, func(c Column) bool {
-		texts, _ := c.data.([]string)
-		return needs(c.Name) || slices.ContainsFunc(texts, needs)
+		t, _ := c.data.(texts)
+		_, found := t.find(needs)
+		return found || needs(c.Name)
 	})
 	b.WriteString(table.HeaderLine(f.Columns(), comma, guarded))
 	var line []byte

@@ -10,14 +10,14 @@ import (
 )
 
 func ExampleConvert() {
-	f := frame.Must(frame.ReadCSV(strings.NewReader("posture,waits\ncheck,12\nfencing,n/a\nstrict,30\n")))
+	f := frame.Must(frame.ReadCSV(strings.NewReader("posture,waits\ncheck,12\nfencing,lost\nstrict,30\n")))
 	_, err := frame.Convert[int64](f, "waits")
 	fmt.Println(err)
-	f = frame.Must(frame.CSV{Missing: []string{"n/a"}}.Read(strings.NewReader("posture,waits\ncheck,12\nfencing,n/a\n")))
+	f = frame.Must(frame.CSV{Missing: []string{"lost"}}.Read(strings.NewReader("posture,waits\ncheck,12\nfencing,lost\n")))
 	f = frame.Must(frame.Convert[float64](f, "waits"))
 	fmt.Print(frame.Must(f.Info().Select("column", "kind", "missing")))
 	// Output:
-	// frame: convert: column "waits" to int64: row 1: "n/a" is not an int64
+	// frame: convert: column "waits" to int64: row 1: "lost" is not an int64
 	// 2 rows x 2 columns
 	// column   kind     missing
 	// posture  string         0

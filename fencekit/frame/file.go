@@ -34,14 +34,18 @@ type fileReader func(r io.Reader, schema *Schema) (Frame, error)
 
 // readerOf returns what reads the files of an ending, nil for none. It is no map in a variable, since the linker keeps
 // what such a map holds in every program, whether it reads files or not.
-func readerOf(ending string) fileReader {
+func readerOf(ending string, isSheet bool) fileReader {
 	switch ending {
 	case ".csv":
-		return CSV{}.read
+		return CSV{Sheet: isSheet}.read
 	case ".tsv":
-		return CSV{Comma: '\t'}.read
+		return CSV{Comma: '\t', Sheet: isSheet}.read
 	case ".json", ".jsonl", ".ndjson":
-		return JSON{}.read
+		return JSON{Sheet: isSheet}.read
+	case ".txt", ".dat", ".tab", ".xlsx", ".xls", ".ods": // the reader says what to do with a workbook
+		if isSheet {
+			return CSV{Sheet: true}.read
+		}
 	}
 	return nil
 }
@@ -67,12 +71,17 @@ func unknownEnding(what, path string, known []string) error {
 // The caption, kinds and Meta are taken from the sidecar file, path + ".meta.json", if it exists and has a schema under
 // the key "frame". [Frame.WriteFile] and the command line write such files. A schema line written by
 // [Frame.WriteTypedCSV] takes precedence. A CSV file that no longer fits its sidecar file is read as a spreadsheet's
-// export, with a remark. The columns that kept their names keep their kinds and Meta.
+// export, with a remark. The columns that kept their names keep their kinds and Meta, except for units.
 //
 // ReadFile uses the default options; to set others, call [CSV.ReadFile] or [JSON.ReadFile]. Errors include the path,
 // and wrap a [ParseError] if the content is malformed.
-func ReadFile(path string) (Frame, error) {
-	read := readerOf(ending(textfile.Unpacked(path)))
+func ReadFile(path string) (Frame, error) { return readByEnding(path, false) }
+
+// ReadSheet is like [ReadFile], but with the option Sheet of [CSV] and [JSON]. It also reads .txt, .dat and .tab files.
+func ReadSheet(path string) (Frame, error) { return readByEnding(path, true) }
+
+func readByEnding(path string, isSheet bool) (Frame, error) {
+	read := readerOf(ending(textfile.Unpacked(path)), isSheet)
 	if read == nil {
 		return Frame{}, onFile("read", path).Errorf("%w", unknownEnding("read", path, readEndings))
 	}
@@ -110,17 +119,22 @@ func openFile(path string, read fileReader) (Frame, error) {
 	}
 	defer file.Close()
 	beside := textfile.Beside(path, sidecarEnding)
-	schema, err := readSidecar(beside)
+	schema, isEmpty, err := readSidecar(beside)
 	if err != nil {
-		return Frame{}, fmt.Errorf("schema file %q: %w", beside, cause(err))
+		return Frame{}, fmt.Errorf("schema file %q: %w (%s)", beside, cause(err), withoutSidecar)
 	}
 	f, err := read(file, schema)
 	if err != nil && schema != nil && readsAlone(file, read) {
-		return Frame{}, fmt.Errorf("%w (the schema comes from %q; without that file the kinds are inferred, "+
-			"but the warnings are lost)", cause(err), beside)
+		return Frame{}, fmt.Errorf("%w (the schema comes from %q; %s)", cause(err), beside, withoutSidecar)
+	}
+	if isEmpty {
+		f.remarks = append(f.remarks, fmt.Sprintf("%s has no schema, so the units, parameters and warnings of the "+
+			"table are not known", filepath.Base(beside)))
 	}
 	return f, err
 }
+
+const withoutSidecar = "without that file the kinds are inferred, but the warnings are lost"
 
 // readsAlone reports whether a file can be read from its start without its sidecar file.
 func readsAlone(file io.ReadSeeker, read fileReader) bool {
@@ -145,24 +159,25 @@ func cause(err error) error {
 	return err
 }
 
-// readSidecar returns the schema of a sidecar, or nil when there is no such file or no schema in it.
-func readSidecar(path string) (*Schema, error) {
+// readSidecar returns the schema of a sidecar, or nil when there is no such file or no schema in it. isEmpty reports
+// that it has no other member either.
+func readSidecar(path string) (_ *Schema, isEmpty bool, err error) {
 	file, err := infile.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
+		return nil, false, nil
 	} else if err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	defer file.Close()
 	text, err := textfile.ReadAll(file, DefaultMaxRow)
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	var s sidecar
 	if err := jsonio.Unmarshal(text, &s); err != nil {
-		return nil, jsonio.WithLine(text, err)
+		return nil, false, jsonio.WithLine(text, err)
 	}
-	return s.Frame, nil
+	return s.Frame, !bytes.Contains(text, []byte(":")), nil
 }
 
 // WriteFile writes the frame to a file. The extension selects the format: .csv, .tsv (tab-separated), .json, .ndjson or
@@ -238,7 +253,11 @@ func (f Frame) fileContent(path string) (content, beside []byte, err error) {
 	if err := f.writeContent(&b, path); err != nil || !readable {
 		return b.Bytes(), nil, err
 	}
-	beside, err = jsonio.Encode(sidecar{Frame: new(f.Schema())}, "  ")
+	schema := f.Schema()
+	if schema.notes == nil && slices.ContainsFunc(f.cols, func(c Column) bool { return c.statedUnit() != "" }) {
+		schema.notes = &storedNotes{Digest: f.digest(), Caption: f.caption} // a unit holds only for these cells
+	}
+	beside, err = jsonio.Encode(sidecar{Frame: &schema}, "  ")
 	return b.Bytes(), append(beside, '\n'), err
 }
 

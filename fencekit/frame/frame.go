@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"fence/internal/input/table"
-	"fence/internal/private"
 	"fence/internal/usererr"
 )
 
@@ -15,18 +13,16 @@ const pkg usererr.Op = "frame"
 // Frame is an immutable table with a caption. Its columns have equal lengths and distinct names. The zero value is a
 // valid frame with no rows and no columns.
 type Frame struct {
-	cols    []Column
-	caption string   // without the sentences from notes
-	front   []string // the columns that are shown on a screen; nil for all
-	remarks []string // of the reader
-	whole   bool     // a screen shows every row and column
+	cols      []Column
+	caption   string   // without the sentences from notes
+	front     []string // the columns that are shown on a screen; nil for all
+	remarks   []string // of the reader
+	isAsSaved bool     // likewise
+	whole     bool     // a screen shows every row and column
 	// positions speeds up the search for a column of a wide frame. It is shared and never changed, so an operation that
 	// moves columns leaves it out of date, and [Frame.find] checks each entry that it uses.
 	positions map[string]int
-	caution   // of the reader; files do not store it
 }
-
-type caution = private.Field[table.Cautious]
 
 // indexed returns the frame with positions, if it is so wide that a search for each of its columns would be slow.
 func (f Frame) indexed() Frame {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"reflect"
+	"slices"
 	"testing"
 	"time"
 )
@@ -25,7 +26,7 @@ func framesForGob() []Frame {
 func TestGobKeepsAllOfAFrame(t *testing.T) {
 	n := reflect.TypeFor[Frame]().NumField() + reflect.TypeFor[Column]().NumField() +
 		reflect.TypeFor[Meta]().NumField() + reflect.TypeFor[Role]().NumField()
-	if n != 29 { // positions follows from the columns, and caution is only for the caller of a reader
+	if n != 29 { // positions follows from the columns, and isAsSaved is only for the caller of a reader
 		t.Errorf("got %d fields, want 29: a new one must be coded in gob.go, with another gobForm", n)
 	}
 	for _, f := range framesForGob() {
@@ -34,7 +35,7 @@ func TestGobKeepsAllOfAFrame(t *testing.T) {
 		if err := gob.NewEncoder(&b).Encode(f); err != nil {
 			t.Fatal(err)
 		}
-		if err := gob.NewDecoder(&b).Decode(&got); err != nil || fmt.Sprintf("%#v", got) != fmt.Sprintf("%#v", f) {
+		if err := gob.NewDecoder(&b).Decode(&got); err != nil || dump(got) != dump(f) {
 			t.Errorf("got %#v, %v, want %#v", got, err, f)
 		}
 		whole := Must(f.GobEncode())
@@ -60,4 +61,15 @@ func FuzzGob(f *testing.F) {
 			t.Errorf("got %v, %v, want %v", second, err, first)
 		}
 	})
+}
+
+// dump writes all fields of a frame, and its texts in place of their numbers.
+func dump(f Frame) string {
+	f.cols = slices.Clone(f.cols)
+	for i, c := range f.cols {
+		if t, ok := c.data.(texts); ok {
+			f.cols[i].data = t.strings()
+		}
+	}
+	return fmt.Sprintf("%#v", f)
 }

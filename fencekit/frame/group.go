@@ -19,7 +19,9 @@ type Groups struct {
 }
 
 // GroupBy groups the rows by their values in the named columns. Missing cells are equal to each other and differ from
-// all values, and -0 equals 0. It is an error if no name is given, or if a name is unknown or repeated; all such names
+// all values. -0 equals 0, and two spellings of a time or a version are equal.
+//
+// It is an error if no name is given, or if a name is unknown or repeated; all such names
 // are reported together. To treat the whole frame as one group, use [Frame.Summarise].
 func (f Frame) GroupBy(names ...string) (Groups, error) {
 	keys, err := f.keysOf(names)

@@ -171,7 +171,7 @@ func (f Frame) apart(keys []Column, i, j int, value string) string {
 
 // axisOf numbers the rows by one column.
 func axisOf(c Column) heatAxis {
-	of, first := c.codes()
+	of, first := c.Codes()
 	return heatAxis{title: c.title(), labels: sliceutil.Map(first, c.labelOf), of: of, right: c.alignsRight()}
 }
 

@@ -4,19 +4,21 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"fence/internal/arith"
 	"fence/internal/input/duration"
-	"fence/internal/sliceutil"
+	"fence/internal/input/table"
 )
 
 // gatherer collects the cells of one column while a text is read.
 type gatherer interface {
 	add(text string, quoted bool) error // a cell; the error says what it is not
 	gap()                               // a missing cell
+	expect(factor float64)              // makes room for so many times the cells so far
 	Len() int
 	column() Column
 }
@@ -38,6 +40,8 @@ func (t *typedCells[T]) add(text string, _ bool) error {
 
 func (t *typedCells[T]) gap() { t.AppendMissing() }
 
+func (t *typedCells[T]) expect(factor float64) { t.values = grown(t.values, factor) }
+
 // column returns the cells as a column without a name. Its values are empty, and not nil, in a table without rows.
 func (t *typedCells[T]) column() Column {
 	if t.values == nil {
@@ -49,8 +53,9 @@ func (t *typedCells[T]) column() Column {
 // textCells collects cells as they are written: those of string columns, and those of columns whose kind will be known
 // when the last row has been read. All texts stand in one buffer, so that a cell costs its bytes and nine more.
 type textCells struct {
-	text  strings.Builder
-	ends  []int // of each cell in the text
+	text  []byte
+	whole string // text, once all cells are there
+	ends  []int  // of each cell in the text
 	flags []uint8
 }
 
@@ -60,40 +65,82 @@ const (
 )
 
 func (c *textCells) add(text string, quoted bool) error {
-	c.text.Grow(len(text)) // doubles, where append adds a quarter
-	c.text.WriteString(text)
-	c.ends = sliceutil.Push(c.ends, c.text.Len())
-	c.flags = sliceutil.Push(c.flags, uint8(arith.One[int](quoted)*flagQuoted))
+	c.append(text, quoted)
 	return nil
 }
 
+func (c *textCells) append(text string, quoted bool) { copy(c.next(len(text), quoted), text) }
+
+// next adds a cell, and returns the place for its text.
+func (c *textCells) next(size int, quoted bool) []byte {
+	from := len(c.text)
+	if from+size > cap(c.text) {
+		c.text = slices.Grow(c.text, from+size) // doubles, where append adds a quarter
+	}
+	if len(c.ends) == cap(c.ends) {
+		c.ends, c.flags = slices.Grow(c.ends, len(c.ends)+16), slices.Grow(c.flags, len(c.ends)+16)
+	}
+	c.text = c.text[:from+size]
+	c.ends = append(c.ends, from+size)
+	c.flags = append(c.flags, uint8(arith.One[int](quoted)*flagQuoted))
+	return c.text[from:]
+}
+
+func (c *textCells) expect(factor float64) {
+	c.text, c.ends, c.flags = grown(c.text, factor), grown(c.ends, factor), grown(c.flags, factor)
+}
+
+// grown returns a slice with room for factor times its length.
+func grown[T any](s []T, factor float64) []T {
+	return slices.Grow(s, max(0, int(float64(len(s))*(factor-1))))
+}
+
 func (c *textCells) gap() {
-	c.ends = append(c.ends, c.text.Len())
+	c.ends = append(c.ends, len(c.text))
 	c.flags = append(c.flags, flagGap)
 }
 
 func (c *textCells) Len() int { return len(c.ends) }
 
-// column returns the cells as strings, which share one text.
-func (c *textCells) column() Column {
-	values, mask := make([]string, c.Len()), make([]bool, c.Len())
-	c.each(func(i int, text string, flags uint8) bool {
-		values[i], mask[i] = text, flags&flagGap != 0
-		return true
-	})
-	return owned(values, mask)
+// bounds returns where a cell begins and ends in the text.
+func (c *textCells) bounds(i int) (from, to int) {
+	if i > 0 {
+		from = c.ends[i-1]
+	}
+	return from, c.ends[i]
 }
 
-// each calls do with every cell until it returns false, and reports whether it never did.
-func (c *textCells) each(do func(i int, text string, flags uint8) bool) bool {
-	whole, from := c.text.String(), 0
-	for i, end := range c.ends {
-		if !do(i, whole[from:end], c.flags[i]) {
+// cell returns the text of a cell. After it, no cell may be added.
+func (c *textCells) cell(i int) string {
+	from, to := c.bounds(i)
+	return c.all()[from:to]
+}
+
+func (c *textCells) all() string {
+	if c.text != nil {
+		c.whole, c.text = string(c.text), nil
+	}
+	return c.whole
+}
+
+// column returns the cells as strings.
+func (c *textCells) column() Column {
+	col := Column{data: intern(c.Len(), c.cell)}
+	isGap := func(flags uint8) bool { return flags&flagGap != 0 }
+	if slices.ContainsFunc(c.flags, isGap) {
+		return col.WithMissing(mapped(c.flags, isGap))
+	}
+	return col
+}
+
+// areGaps reports whether there are cells, and none has a value or quotes.
+func (c *textCells) areGaps() bool {
+	for i, flags := range c.flags {
+		if flags == flagQuoted || !table.IsGap(trimBlanks(c.cell(i))) {
 			return false
 		}
-		from = end
 	}
-	return true
+	return c.Len() > 0
 }
 
 // gathererOf returns what collects the cells of a kind, or of a kind that is to be inferred when it is 0.
@@ -113,46 +160,57 @@ func gathererOf(kind Kind) gatherer {
 
 // as returns the cells as a column of a kind if every cell that is not missing is written as one of that kind, and
 // would lose nothing by it.
-func (c *textCells) as(kind Kind, missing func(text string, flags uint8) bool) (Column, bool) {
+func (c *textCells) as(kind Kind) (Column, bool) {
 	switch kind {
 	case Bool:
-		return converted(c, missing, &typedCells[bool]{parse: parseBool})
+		return converted(c, parseBool)
 	case Int:
-		return converted(c, missing, &typedCells[int64]{parse: plainInt})
+		return converted(c, plainInt)
 	case Float:
-		return converted(c, missing, &typedCells[float64]{parse: plainFloat})
-	case Duration:
-		return converted(c, missing, &typedCells[time.Duration]{parse: plainDuration})
+		return converted(c, plainFloat)
 	}
-	return c.column(), true
+	return converted(c, plainDuration)
 }
 
-func converted[T Value](c *textCells, missing func(string, uint8) bool, to *typedCells[T]) (Column, bool) {
-	ok := c.each(func(_ int, text string, flags uint8) bool {
-		if missing(text, flags) {
-			to.gap()
-			return true
-		}
-		if flags&flagQuoted == 0 {
+func converted[T Value](c *textCells, parse func(string) (T, error)) (Column, bool) {
+	var values []T
+	var missing []bool
+	whole, from := c.all(), 0
+	for i, end := range c.ends {
+		text := whole[from:end]
+		if from = end; c.flags[i] == 0 {
 			text = trimBlanks(text)
 		}
-		v, err := to.parse(text)
-		if err != nil {
-			return false
+		var v T
+		err := errLoses
+		if text != "" {
+			v, err = parse(text)
 		}
-		if to.values == nil { // not before a cell is of the kind: most columns are not
-			to.values = make([]T, 0, c.Len())
+		switch {
+		case err == nil && values == nil: // not before a cell is of the kind: most columns are not
+			values = make([]T, c.Len())
+			fallthrough
+		case err == nil:
+			values[i] = v
+		case !table.IsGap(text):
+			return Column{}, false
+		case missing == nil:
+			missing = make([]bool, c.Len())
+			fallthrough
+		default:
+			missing[i] = true
 		}
-		to.Cells.add(v, false)
-		return true
-	})
-	return to.column(), ok
+	}
+	if values == nil {
+		return owned(make([]T, c.Len()), missing), false
+	}
+	return owned(values, missing), true
 }
 
 // infer returns the cells as the first of the kinds that all of them are written as, and false when there is none.
-func (c *textCells) infer(missing func(text string, flags uint8) bool, kinds ...Kind) (Column, bool) {
+func (c *textCells) infer(kinds ...Kind) (Column, bool) {
 	for _, k := range kinds {
-		if col, ok := c.as(k, missing); ok {
+		if col, ok := c.as(k); ok {
 			return col, true
 		}
 	}
@@ -173,11 +231,17 @@ var errLoses = errors.New("conversion would lose the original formatting")
 // underscores, which no other program writes. A NaN is a missing cell and does not come here.
 
 func parseFloat(text string) (float64, error) {
+	if n, scale, ok := table.Decimal(cutSign(text)); ok { // both are exact, so their quotient is rounded correctly
+		if text[0] == '-' {
+			return -(float64(n) / float64(scale)), nil
+		}
+		return float64(n) / float64(scale), nil
+	}
 	v, err := strconv.ParseFloat(text, 64)
 	switch {
 	case errors.Is(err, strconv.ErrRange):
 		return 0, fmt.Errorf("%s is outside the range of a float64", quoted(text))
-	case err != nil || math.IsNaN(v) || strings.ContainsAny(text, "xX_"):
+	case err != nil || math.IsNaN(v) || isGoSyntax(text):
 		return 0, fmt.Errorf("%s is not a float64", quoted(text))
 	}
 	return v, nil
@@ -216,16 +280,19 @@ func parseDuration(text string) (time.Duration, error) {
 
 // plainInt refuses leading zeros, which an identifier has and a number has not, and -0.
 func plainInt(text string) (int64, error) {
-	digits := strings.TrimLeft(text, "+-")
+	digits := cutSign(text)
 	if strings.HasPrefix(digits, "0") && len(digits) > 1 || text == "-0" {
 		return 0, errLoses
+	}
+	if n, scale, ok := table.Decimal(text); ok && scale == 1 && text[len(text)-1] != '.' {
+		return n, nil
 	}
 	return strconv.ParseInt(text, 10, 64)
 }
 
 // plainFloat refuses leading zeros, infinities that were finite, and whole numbers with more digits than a float64 has.
 func plainFloat(text string) (float64, error) {
-	digits := strings.TrimLeft(text, "+-")
+	digits := cutSign(text)
 	if len(digits) > 1 && digits[0] == '0' && digits[1] >= '0' && digits[1] <= '9' {
 		return 0, errLoses
 	}
@@ -234,7 +301,7 @@ func plainFloat(text string) (float64, error) {
 		return 0, errLoses
 	}
 	const exact = 15 // digits that every float64 keeps
-	if len(digits) > exact && strings.Trim(digits, "0123456789") == "" &&
+	if len(digits) > exact && strings.IndexByte(digits, '.') < 0 && strings.Trim(digits, "0123456789") == "" &&
 		strconv.FormatFloat(math.Abs(v), 'f', -1, 64) != digits {
 		return 0, errLoses
 	}
@@ -250,11 +317,15 @@ func plainDuration(text string) (time.Duration, error) {
 	return time.ParseDuration(text)
 }
 
-// isMissingText reports whether a field means a missing cell in a column that is not one of strings.
-func isMissingText(text string) bool {
-	switch text {
-	case "", "NA", "N/A", "NaN", "nan", "null", "NULL", "None", "-":
-		return true
+func cutSign(text string) string {
+	if text != "" && (text[0] == '-' || text[0] == '+') {
+		return text[1:]
 	}
-	return false
+	return text
+}
+
+// isGoSyntax reports whether a valid float is hexadecimal or has underscores.
+func isGoSyntax(number string) bool {
+	digits := cutSign(number)
+	return len(digits) > 1 && digits[1]|0x20 == 'x' || strings.IndexByte(digits, '_') >= 0
 }

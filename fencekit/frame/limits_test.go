@@ -67,7 +67,7 @@ func TestTwoGigabytesOfOneLineAreRefusedEarly(t *testing.T) {
 		{"arrays within arrays", rows, "", "[", 1,
 			`line 1, column 2: found "[", expected a row, which is an object in braces`},
 		{"objects within objects", rows, "", `{"a":`, 1, `line 1, column 6, field "a": ` +
-			`nested objects and arrays are not supported: a cell must be a number, a string, true, false or null`},
+			nested},
 	}
 	for _, c := range cases {
 		r := &endless{begin: c.begin, pattern: c.pattern, left: size}

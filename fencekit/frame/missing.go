@@ -41,8 +41,8 @@ func Fill[T Value](f Frame, value T, names ...string) (Frame, error) {
 	}
 	f.cols = slices.Clone(f.cols)
 	for i, c := range f.cols {
-		if v, ok := c.data.([]T); ok && (len(names) == 0 || slices.Contains(at, i)) {
-			c.data, c.missing = blanked(v, c.missing, value), nil
+		if c.Kind() == kindOf[T]() && (len(names) == 0 || slices.Contains(at, i)) {
+			c.data, c.missing = stored(blanked(valuesOf[T](c), c.missing, value)), nil
 			f.cols[i] = c
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"math/bits"
 
 	"fence/fencekit/interval"
+	"fence/internal/sliceutil"
 )
 
 // orderedWindow holds some of the values of a column so that the one at a place in their order is found in the
@@ -21,7 +22,7 @@ func newOrderedWindow(values []float64) *orderedWindow {
 	w := orderedWindow{place: make([]int32, len(values)), counts: make([]int32, len(values)+1)}
 	cells := make([]keyed, len(values))
 	for i, x := range values {
-		cells[i] = keyed{floatKey(x), i}
+		cells[i] = keyed{sliceutil.FloatKey(x), i}
 	}
 	w.sorted = make([]float64, len(values))
 	for p, c := range sortKeyed(cells) {

@@ -42,7 +42,7 @@ func (f Frame) pivot(p Pivot) (Frame, error) {
 		return Frame{}, err
 	}
 	keyOf, keyFirst := codes(keys, f.Rows())
-	labelOf, labelFirst := labels.codes()
+	labelOf, labelFirst := labels.Codes()
 	if err := pivotSize(len(keyFirst), len(labelFirst), len(values), f.Rows()); err != nil {
 		return Frame{}, err
 	}

@@ -73,7 +73,7 @@ func TestCumulateMetaAndErrors(t *testing.T) {
 		t.Errorf("got\n%s", got)
 	}
 	want := frame.Meta{Unit: "ms", Meaning: "lower limit: mean of x: wait; over this row and all before it",
-		Method: "mean, Student's t, 95 %; gamma or beta for few events"}
+		Method: "mean, Student's t with Willink's correction for skewness, 95 %; gamma or beta for few events"}
 	if got := column(t, out, "x_mean_low").Meta; got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}

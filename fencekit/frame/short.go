@@ -22,7 +22,7 @@ func (f Frame) ends(most, few int) (short Frame, gap int) {
 // elided returns the frame with the first and the last few of its columns and a column of dots between, for reading
 // only: the dots may be the name of another column.
 func (f Frame) elided(front, back int, dots string) Frame {
-	between := Column{Name: dots, data: slices.Repeat([]string{dots}, f.Rows())}
+	between := Column{Name: dots, data: intern(f.Rows(), func(int) string { return dots })}
 	f.cols = slices.Concat(f.cols[:front], []Column{between}, f.cols[len(f.cols)-back:])
 	return f
 }

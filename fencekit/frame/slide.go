@@ -98,6 +98,8 @@ func (s spans) marked(marks []bool) func(i int) int {
 type nearby struct {
 	near         float64
 	sum, squares compensated
+	cubes        float64 // only the skewness needs them, and not to all digits
+	hasNegative  bool
 }
 
 // add adds a value. The errors of the difference and of its square are known exactly (T. J. Dekker, "A floating-point
@@ -106,6 +108,7 @@ func (s *nearby) add(x float64) {
 	d := compensated{x, 0}.plus(-s.near)
 	square := float64(d.sum * d.sum)
 	rest := math.FMA(d.sum, d.sum, -square) + float64(2*d.sum*d.lost)
+	s.cubes, s.hasNegative = s.cubes+float64(square*d.sum), s.hasNegative || x < 0
 	s.sum = s.sum.join(d)
 	s.squares = s.squares.join(compensated{square, rest})
 }
@@ -149,7 +152,9 @@ func foldedMoments(c cells[float64], totals []float64) []moments {
 		add:   func(s *nearby, k int) { s.add(c.values[k]) },
 	}.over(c.lo, c.hi, func(i int, front, back *nearby) {
 		n := float64(c.hi[i] - c.lo[i])
-		out[i] = moments{int(n), totals[i] / n, front.about(back, n)}
+		squares, shift := front.about(back, n), (front.sum.value()+back.sum.value())/n
+		cubes := front.cubes + back.cubes - float64(shift*(float64(3*squares)+float64(n*shift*shift)))
+		out[i] = moments{int(n), totals[i] / n, squares, cubes, front.hasNegative || back.hasNegative}
 	})
 	return out
 }

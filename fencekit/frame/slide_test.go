@@ -10,6 +10,7 @@ import (
 
 	"fence/fencekit/interval"
 	"fence/internal/arith"
+	"fence/internal/sliceutil"
 )
 
 // someWindows are windows whose ends move on by chance, some of them empty.
@@ -165,11 +166,11 @@ func TestFloatKeyIsTheOrder(t *testing.T) {
 	sorted := []float64{math.Inf(-1), -math.MaxFloat64, -1, -0.5, -math.SmallestNonzeroFloat64, 0,
 		math.SmallestNonzeroFloat64, 1e-300, 0.5, math.Nextafter(0.5, 1), 1, math.MaxFloat64, math.Inf(1)}
 	for i, x := range sorted[1:] {
-		if floatKey(sorted[i]) >= floatKey(x) {
+		if sliceutil.FloatKey(sorted[i]) >= sliceutil.FloatKey(x) {
 			t.Errorf("the key of %v is not below that of %v", sorted[i], x)
 		}
 	}
-	if floatKey(math.Copysign(0, -1)) != floatKey(0) {
+	if sliceutil.FloatKey(math.Copysign(0, -1)) != sliceutil.FloatKey(0) {
 		t.Error("-0 and 0 have different keys")
 	}
 }
@@ -236,7 +237,7 @@ func TestMeanLimitsAreThoseOfTheInterval(t *testing.T) {
 	limits := meanLimits{level: 0.9}
 	same := func(a, b float64) bool { return a == b || a != a && b != b }
 	for range 2000 {
-		m := moments{r.IntN(4), r.NormFloat64(), r.ExpFloat64()}
+		m := moments{n: r.IntN(4), mean: r.NormFloat64(), squares: r.ExpFloat64()}
 		switch r.IntN(8) {
 		case 0:
 			m.mean = []float64{math.NaN(), math.Inf(1), math.Inf(-1)}[r.IntN(3)]

@@ -125,22 +125,20 @@ func (c Column) floats() []float64 {
 // owned returns a column without a name of values that nobody else holds, and may write to them. NaN is missing, as are
 // the marked cells.
 func owned[T Value](values []T, missing []bool) Column {
-	c := Column{data: values}
 	gap := *new(T)
-	if floats, ok := c.data.([]float64); ok {
+	if floats, ok := any(values).([]float64); ok {
 		missing = withNaN(missing, floats)
 		gap = any(math.NaN()).(T)
 	}
 	if !slices.Contains(missing, true) {
-		return c
+		return Column{data: stored(values)}
 	}
 	for i, m := range missing {
 		if m {
 			values[i] = gap
 		}
 	}
-	c.missing = slices.Clone(missing)
-	return c
+	return Column{data: stored(values), missing: slices.Clone(missing)}
 }
 
 // withNaN returns the marks with one for every NaN as well; nil when there is neither.

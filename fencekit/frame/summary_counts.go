@@ -41,7 +41,7 @@ func Unique(column string) Summary {
 
 // distinct returns how many different present cells there are in every span.
 func (w *work) distinct(c Column) []int64 {
-	of, first := c.codes()
+	of, first := c.Codes()
 	out := make([]int64, w.spans.len())
 	if w.spans.overlap {
 		w.spans.slideDistinct(of, c.missing, len(first), out)

@@ -62,7 +62,7 @@ func TestOtherMeansKeepStudentsT(t *testing.T) {
 		"signed values": {-3, 0, 1, 4, 2},
 		"many events":   firstOf(500, 4000, 1.0, 0),
 	} {
-		f := must(t)(frame.New(frame.Floats("x", values)))
+		f := must(t)(frame.New(frame.Floats("x", values).WithRole(frame.Role{Kind: frame.RoleSample})))
 		out := must(t)(f.Summarise(frame.Mean("x").Interval(), frame.SD("x")))
 		want := interval.MeanOf(number(t, out, "x_mean", 0), number(t, out, "x_sd", 0), len(values), 0.95)
 		low, high := number(t, out, "x_mean_low", 0), number(t, out, "x_mean_high", 0)

@@ -55,7 +55,7 @@ func Func2[A, B, R Value](name, first, second string, function func(a []A, b []B
 
 // own returns the present values of a column, span by span, in slices that nobody else holds.
 func own[T Value](w *work, c Column, missing []bool) func(i int) []T {
-	values := gather(w.spans, c.data.([]T), missing)
+	values := gather(w.spans, valuesOf[T](c), missing)
 	if w.spans.overlap {
 		return func(i int) []T { return slices.Clone(values.of(i)) }
 	}

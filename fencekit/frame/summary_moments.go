@@ -8,10 +8,11 @@ import (
 	"time"
 
 	"fence/fencekit/interval"
+	"fence/internal/arith"
 )
 
-// Sum computes the sum of a float, int or duration column. The result has the kind of the column, and is 0 if there are
-// no values. Floats are added with compensated summation, so the rounding error stays tiny for any number of rows. It
+// Sum computes the sum of a float, int or duration column. The result has the kind of the column, and is missing if there
+// are no values. Floats are added with compensated summation, so the rounding error stays tiny for any number of rows. It
 // is an error if a sum of ints or durations overflows 64 bits. The result column is named NAME_sum.
 func Sum(column string) Summary {
 	return Summary{
@@ -19,7 +20,9 @@ func Sum(column string) Summary {
 		keepsRole: true, ofSample: RoleTotal,
 		run: func(w *work, _ Summary, cols []int) (figures, error) {
 			c, err := w.sums(cols[0])
-			return figures{estimate: c}, err
+			gaps := w.spans.marked(w.frame.cols[cols[0]].missing)
+			isEmpty := tabulated(w.spans.len(), func(i int) bool { return gaps(i) == w.spans.size(i) })
+			return figures{estimate: c.WithMissing(isEmpty)}, err
 		},
 	}
 }
@@ -43,6 +46,9 @@ func Sum(column string) Summary {
 //
 // The interval of any other constant has no width.
 //
+// For a group of at least five measurements, which are values without a [Role], Student's limits are corrected for the
+// skewness of the sample; see [interval.SkewedLimits]. If no measurement is negative, neither is the lower limit.
+//
 // A float column with the role [RoleSample] may have any unit, so the size of one event is taken from its values: their
 // common divisor if they are small multiples of one, or else their maximum if that occurs repeatedly. The rules above
 // then apply in that unit. Any other such column is treated like a time.
@@ -51,11 +57,13 @@ func Mean(column string) Summary {
 		name: column + "_mean", figure: "mean", columns: []string{column}, takes: [][]Kind{numeric}, unit: unitOf,
 		keepsRole: true, withinRange: true, ofSample: RoleEstimate,
 		method: func(level float64) string {
-			return interval.MeanOf(0, 1, 2, level).Method + "; gamma or beta for few events"
+			return interval.MeanOf(0, 1, 2, level).Method + fewEventsMethod
 		},
 		run: meanWithInterval, overRuns: meanOverRuns,
 	}
 }
+
+const fewEventsMethod = "; gamma or beta for few events"
 
 // SD computes the sample standard deviation, with n-1 in the denominator. The result has the same kind as for [Mean],
 // and is missing for fewer than two values. The result column is named NAME_sd.
@@ -94,10 +102,21 @@ func meanWithInterval(w *work, s Summary, cols []int) (figures, error) {
 		c, err := w.numbersAs(cols[0], w.meansOf(cols[0]))
 		return figures{estimate: c}, err
 	}
-	limits := meanLimits{level: s.level}
-	means := mapped(w.momentsOf(cols[0]), limits.of)
+	areMeasured := w.frame.cols[cols[0]].role.Kind == ""
+	limits := meanLimits{level: s.level, allowsForSkew: areMeasured}
+	all := w.momentsOf(cols[0])
+	means := mapped(all, limits.of)
 	w.correctForFewEvents(cols[0], means, s.level)
-	return w.intervalsAs(cols[0], means)
+	for i, m := range all {
+		if areMeasured && !m.hasNegative {
+			means[i].Low = max(means[i].Low, 0)
+		}
+	}
+	made, err := w.intervalsAs(cols[0], means)
+	if areMeasured {
+		made.method = percent("mean, Student's t with Willink's correction for skewness", s.level) + fewEventsMethod
+	}
+	return made, err
 }
 
 // meanLimits finds the limits of means. Spans are often of equal size, so it keeps the last quantile of Student's t.
@@ -105,6 +124,8 @@ type meanLimits struct {
 	level   float64
 	n       int
 	student float64
+
+	allowsForSkew bool
 }
 
 // of returns what interval.MeanOf does, apart from the method.
@@ -115,6 +136,14 @@ func (l *meanLimits) of(m moments) interval.Interval {
 	}
 	if l.n != m.n {
 		l.n, l.student = m.n, interval.Student(l.level, m.n-1)
+	}
+	// With fewer values, the skewness is so noisy that normal data would lose coverage.
+	const fewestForSkew = 5
+	if n := float64(m.n); l.allowsForSkew && m.n >= fewestForSkew && m.cubes != 0 && sd > 0 {
+		if skewness := n / (n - 1) / (n - 2) * (m.cubes / sd / sd / sd); math.Abs(skewness) <= n {
+			low, high := interval.SkewedLimits(m.mean, sd, skewness, m.n, l.student)
+			return interval.Interval{Estimate: m.mean, Low: low, High: high}
+		}
 	}
 	half := float64(l.student*sd) / math.Sqrt(float64(m.n))
 	return interval.Interval{Estimate: m.mean, Low: m.mean - half, High: m.mean + half}
@@ -136,9 +165,11 @@ func (w *work) intervalsAs(source int, all []interval.Interval) (figures, error)
 
 // moments are what mean and spread are computed from. The mean of nothing is NaN.
 type moments struct {
-	n       int
-	mean    float64
-	squares float64 // of the distances from the mean, added up
+	n           int
+	mean        float64
+	squares     float64 // of the distances from the mean, added up
+	cubes       float64 // likewise
+	hasNegative bool
 }
 
 func (m moments) variance() float64 {
@@ -172,13 +203,15 @@ func momentsOf(values []float64, sum float64) moments {
 	n := float64(len(values))
 	mean := sum / n
 	var squares compensated
-	distances := 0.0
+	distances, cubes, negatives := 0.0, 0.0, 0
 	for _, x := range values {
 		d := x - mean
 		distances += d
 		squares = squares.plus(float64(d * d))
+		cubes += float64(d * d * d)
+		negatives += arith.One[int](x < 0)
 	}
-	return moments{len(values), mean, max(0, squares.value()-float64(distances*distances)/n)}
+	return moments{len(values), mean, max(0, squares.value()-float64(distances*distances)/n), cubes, negatives > 0}
 }
 
 // total returns the compensated sum.

@@ -214,6 +214,14 @@ func wantNumbers(x string, v []float64) map[string]float64 {
 	sum, mean, variance := exactMoments(v)
 	sd := math.Sqrt(variance)
 	m := interval.MeanOf(mean, sd, len(v), 0.95)
+	if len(v) >= 5 && sd > 0 {
+		m.Low, m.High = hallLimits(v, mean, sd)
+	}
+	if len(v) == 0 {
+		sum = math.NaN()
+	} else if slices.Min(v) >= 0 {
+		m.Low = max(m.Low, 0)
+	}
 	if events, ok := wantEvents(v); ok && len(v) > 1 {
 		m = events
 	}
@@ -502,6 +510,53 @@ func TestRollAgainstTheOracle(t *testing.T) {
 			checkNumbers(t, f, rows, out, i)
 			checkAny(t, f, rows, out, i)
 			checkRates(t, f, rows, out, i)
+		}
+	}
+}
+
+// hallLimits finds by bisection the means at which Hall's transformation of the t statistic reaches Student's limits.
+func hallLimits(values []float64, mean, sd float64) (low, high float64) {
+	n, cubes := float64(len(values)), 0.0
+	for _, x := range values {
+		cubes += math.Pow((x-mean)/sd, 3)
+	}
+	a := n * cubes / (n - 1) / (n - 2) / (6 * math.Sqrt(n))
+	solve := func(target float64) float64 {
+		below, above := -1e3, 1e3
+		for range 100 {
+			if t := (below + above) / 2; t+a*(2*t*t+1)+4*a*a*t*t*t/3 < target {
+				below = t
+			} else {
+				above = t
+			}
+		}
+		return mean - below*sd/math.Sqrt(n)
+	}
+	student := interval.Student(0.95, len(values)-1)
+	return solve(student), solve(-student)
+}
+
+func TestTheIntervalOfAMeanCoversSkewedAndNormalData(t *testing.T) {
+	const samples, size = 4000, 30
+	for sigma, least := range map[float64]float64{0.01: 0.94, 1: 0.91, 1.5: 0.88} {
+		r := rand.New(rand.NewPCG(1, 2))
+		sample, values := make([]int64, samples*size), make([]float64, samples*size)
+		for i := range values {
+			sample[i], values[i] = int64(i/size), math.Exp(sigma*r.NormFloat64())
+		}
+		groups := frame.Must(frame.Must(frame.New(frame.Ints("sample", sample), frame.Floats("x", values))).GroupBy("sample"))
+		out, truth, covered := frame.Must(groups.Summarise(frame.Mean("x").Interval())), math.Exp(sigma*sigma/2), 0.0
+		for i := range samples {
+			low, high := number(t, out, "x_mean_low", i), number(t, out, "x_mean_high", i)
+			if low <= truth && truth <= high {
+				covered += 1.0 / samples
+			}
+			if low < 0 {
+				t.Fatalf("sigma %v: sample %d has the lower limit %v", sigma, i, low)
+			}
+		}
+		if t.Logf("sigma %v: %.3f", sigma, covered); covered < least || covered > 0.96 {
+			t.Errorf("sigma %v: %.3f of the intervals hold the mean, want %v to 0.96", sigma, covered, least)
 		}
 	}
 }

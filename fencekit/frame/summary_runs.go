@@ -21,7 +21,7 @@ func (w *work) allowForRuns(s Summary, cols []int, made figures) (figures, error
 	if at < 0 {
 		return made, nil
 	}
-	runOf, _ := w.frame.cols[at].codes()
+	runOf, _ := w.frame.cols[at].Codes()
 	top, bottom := w.frame.cols[cols[0]], w.frame.cols[cols[len(cols)-1]]
 	values, weights := top.floats(), bottom.floats()
 	intervals := make([]interval.Interval, w.spans.len())

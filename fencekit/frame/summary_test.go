@@ -70,7 +70,7 @@ func TestSumsAreCompensated(t *testing.T) {
 		{"a million tenths", tenths, 100000},
 		{"infinity", []float64{1, inf, 2}, inf},
 		{"two infinities", []float64{inf, -inf, 2}, math.NaN()},
-		{"nothing", nil, 0},
+		{"nothing", nil, math.NaN()},
 	}
 	for _, c := range cases {
 		out := must(t)(must(t)(frame.New(frame.Floats("x", c.values))).Summarise(frame.Sum("x")))
@@ -168,7 +168,7 @@ func TestGroupsOfNothing(t *testing.T) {
 		frame.RateOver("n", "x").Interval(),
 		frame.Func("length", "x", length),
 		frame.Func2("both", "x", "n", func(x []float64, _ []int64) int64 { return length(x) })))
-	want := "none 2 0 2 0 0 - - - - - - - - - - - - - - - - - - - - -\n" +
+	want := "none 2 0 2 0 - - - - - - - - - - - - - - - - - - - - - -\n" +
 		"one 1 1 0 1 3 3 - - - - - 3 3 3 3 3 - - 1 0.025000000000000102 1 1 - - 1 1"
 	if got := exactRows(t, out); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
@@ -215,8 +215,8 @@ func TestNoRows(t *testing.T) {
 		t.Errorf("windows: got %s, want %s at the end", kinds(t, out), want)
 	}
 	all := must(t)(f.Summarise(summaries...))
-	if got := exactRows(t, all); got != "0 0 - - - - - - -" || kinds(t, all) != want {
-		t.Errorf("one row: got %s of %s, want that nothing but the sum and the count is there", got, kinds(t, all))
+	if got := exactRows(t, all); got != "0 - - - - - - - -" || kinds(t, all) != want {
+		t.Errorf("one row: got %s of %s, want that nothing but the count is there", got, kinds(t, all))
 	}
 	if out := must(t)(frame.Frame{}.Summarise(frame.Count())); exactRows(t, out) != "0" {
 		t.Errorf("the zero frame has %v, want a count of 0", out)
@@ -319,7 +319,7 @@ func TestNamesAndMeta(t *testing.T) {
 		{frame.Mean("wait_ms"), "wait_ms_mean", frame.Meta{Unit: "ms", Meaning: "mean of wait_ms: from request to grant"}},
 		{frame.Mean("writes").Interval(), "writes_mean writes_mean_low writes_mean_high",
 			frame.Meta{Unit: "writes", Meaning: "mean of writes",
-				Method: "mean, Student's t, 95 %; gamma or beta for few events"}},
+				Method: "mean, Student's t with Willink's correction for skewness, 95 %; gamma or beta for few events"}},
 		{frame.SD("writes"), "writes_sd", frame.Meta{Unit: "writes", Meaning: "standard deviation (n-1) of writes"}},
 		{frame.SEM("writes"), "writes_sem", frame.Meta{Unit: "writes", Meaning: "standard error of the mean of writes"}},
 		{frame.Var("writes"), "writes_var", frame.Meta{Meaning: "variance (n-1) of writes"}},

@@ -8,7 +8,7 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// vector has the operations that are the same for every kind of column. A result of type any is a slice of that kind.
+// vector has the operations that are the same for every kind of column. A result of type any is the data of a column.
 type vector interface {
 	pick(rows []int) any               // the values at the indices, in that order
 	gather(rows []int) any             // likewise, with a gap for a negative index
@@ -32,8 +32,8 @@ func (c Column) vector() vector {
 		return vectorOf[float64]{v, math.NaN()}
 	case []int64:
 		return vectorOf[int64]{values: v}
-	case []string:
-		return vectorOf[string]{values: v}
+	case texts:
+		return v
 	case []bool:
 		return vectorOf[bool]{values: v}
 	case []time.Duration:
@@ -49,13 +49,19 @@ func (v vectorOf[T]) stack(all []Column) any {
 	return slices.Concat(sliceutil.Map(all, valuesOf[T])...)
 }
 
-func valuesOf[T Value](c Column) []T { return c.data.([]T) }
+// valuesOf is like valuesIn for a column that is known to have type T.
+func valuesOf[T Value](c Column) []T {
+	values, _ := valuesIn[T](c)
+	return values
+}
 
-func (v vectorOf[T]) gather(rows []int) any {
+func (v vectorOf[T]) gather(rows []int) any { return gathered(v.values, rows, v.gap) }
+
+func gathered[T any](values []T, rows []int, gap T) []T {
 	out := make([]T, len(rows))
 	for k, i := range rows {
-		if out[k] = v.gap; i >= 0 {
-			out[k] = v.values[i]
+		if out[k] = gap; i >= 0 {
+			out[k] = values[i]
 		}
 	}
 	return out

@@ -15,12 +15,9 @@ func VersionsNote() Note { return Note{Kind: "versions"} }
 // HasVersions reports whether a column is text whose cells are versions such as 3.10 or v1.10.2, and are ordered as
 // such. Its name, a [VersionsNote] or a cell with two points must show that they are not decimals or dates.
 func (c Column) HasVersions() bool {
-	texts, isText := c.data.([]string)
+	t, isText := c.data.(texts)
 	hasTwoPoints, mayBeDates := false, true
-	for _, text := range texts {
-		if text == "" {
-			continue
-		}
+	for text := range t.used() {
 		if !isVersion(text) {
 			return false
 		}
@@ -58,21 +55,4 @@ func compareVersions(a, b string) int {
 		}
 	}
 	return 0
-}
-
-// versionKeys returns the column with ranks in place of its versions.
-func (c Column) versionKeys() Column {
-	texts := c.data.([]string)
-	of, first := c.codes()
-	compare := func(a, b int) int { return compareVersions(texts[a], texts[b]) }
-	sorted := slices.SortedFunc(slices.Values(first), compare)
-	ranks := make([]int64, len(first))
-	for k, row := range sorted {
-		ranks[of[row]] = int64(k)
-		if k > 0 && compare(sorted[k-1], row) == 0 {
-			ranks[of[row]] = ranks[of[sorted[k-1]]]
-		}
-	}
-	c.data = mapped(of, func(code int32) int64 { return ranks[code] })
-	return c
 }

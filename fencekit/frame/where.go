@@ -29,7 +29,14 @@ func (f Frame) Mask(keep []bool) (Frame, error) {
 		return Frame{}, pkg.Errorf("mask: the mask has %d elements, but the frame has %s",
 			len(keep), Counted(f.Rows(), "row"))
 	}
-	rows, n := make([]int, len(keep)), 0
+	count := 0
+	for _, k := range keep {
+		count += arith.One[int](k)
+	}
+	if count == len(keep) {
+		return f, nil
+	}
+	rows, n := make([]int, count+1), 0
 	for i, k := range keep {
 		rows[n] = i
 		n += arith.One[int](k)

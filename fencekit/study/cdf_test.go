@@ -85,6 +85,6 @@ func TestDistributionsReportWhatTheyCannotShow(t *testing.T) {
 
 func TestDescriptionsSeparateNumbersFromNames(t *testing.T) {
 	f := readText(t, twoPostures).Where("posture", "check").CDF("x").By("n").Figure()
-	wantAll(t, "the description", f.Alt, "The median is 5 for “n 1” and 7 for “n 2”")
+	wantAll(t, "the description", f.Alt, "The median is 5.5 for “n 1” and 7.5 for “n 2”")
 	wantAll(t, "the caption", f.Caption, "Each series has 2 values")
 }

@@ -94,7 +94,7 @@ func TestAShortCaptionKeepsTheFiltersThatTheRowsDoNotShow(t *testing.T) {
 func TestANameWithAUnitConverts(t *testing.T) {
 	table := quietLeaders()
 	seconds, high := floats(table, "takeover_s")[0], floats(table, "takeover_s_high")[0]
-	ratio := table.Derive("r", func(r Record) float64 { return r.Float("takeover_ms") / r.Float("lease") })
+	ratio := table.Derive("r", func(r Record) float64 { return r.Float("takeover_ms") / r.Float("lease_ms") })
 	both := table.XYs("lease_ms", "lease_s")[0]
 	for i, c := range [][2]float64{
 		{floats(ratio, "r")[0], seconds / 15}, {floats(ratio, "r_high")[0], high / 15}, {both.X, 15000}, {both.Y, 15},
@@ -104,15 +104,5 @@ func TestANameWithAUnitConverts(t *testing.T) {
 			t.Errorf("case %d: got %v, want %v", i, c[0], c[1])
 		}
 	}
-	printed.Clear()
-	warnings := logged(func() {
-		for range 2 {
-			if got := table.XYs("lease", "takeover")[0].Y; got != seconds {
-				t.Errorf("a bare name gives %v, want %v", got, seconds)
-			}
-		}
-	})
-	if strings.Count(warnings, "not in ms") != 1 {
-		t.Errorf("got the warnings %q, want one", warnings)
-	}
+	refuses(t, "takeover_s", func() { table.XYs("lease_s", "takeover") })
 }

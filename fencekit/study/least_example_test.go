@@ -23,7 +23,7 @@ func ExampleTable_Least() {
 
 func ExampleTable_Derive() {
 	t := study.Sweep("lease=2s,4s", "margin=500ms,1s", "work=1s", "postures=check", "trials=20")
-	t = t.Derive("margin_pct", func(r study.Record) float64 { return 100 * r.Float("margin") / r.Float("lease") })
+	t = t.Derive("margin_pct", func(r study.Record) float64 { return 100 * r.Float("margin_s") / r.Float("lease_s") })
 	fmt.Print(t.Select("margin_pct").Frame().WithCaption(""))
 	// Output:
 	// lease_ms  margin_ms  posture  margin_pct

@@ -72,12 +72,18 @@ func (f Figure) Steps() Figure {
 	return f.with("Steps", hasPoints, func(f *Figure) { f.steps = true })
 }
 
+const mostLabels = 300
+
 func curves(f Figure) (*plots.Figure, error) {
 	x, y := f.x.column.Name, f.y.column.Name
 	order := f.order()
 	along, by := order.along, slices.Concat(f.by, order.split)
 	if err := f.t.checkSeries(by); err != nil {
 		return nil, err
+	}
+	if f.labelPoints && f.labelsAt == nil && f.t.Len() > mostLabels {
+		return nil, fmt.Errorf("study: LabelPoints: the table has %s, but a figure has room for at most %d labels; "+
+			"name the values to label", frame.Counted(f.t.Len(), "row"), mostLabels)
 	}
 	needed := x
 	if along != "" { // x is a result, and the curve breaks at a row that lacks it
@@ -111,9 +117,6 @@ func curves(f Figure) (*plots.Figure, error) {
 // canJoin reports whether the keys give each point its own place on a curve. Without declared parameters, a few repeats
 // are chance, as among timestamps. Many show a grid, which other columns may divide into curves.
 func (t Table) canJoin(keys []string, y string) bool {
-	if times, ok := rowinfo.TimesOf(t.column(keys[0])); ok { // numbers are much faster to group than distinct texts
-		t = t.withColumn(frame.Floats(keys[0], times.Seconds))
-	}
 	repeats := t.f.Rows() - t.combinations(keys...)
 	if repeats == 0 || t.parameters != nil {
 		return repeats == 0

@@ -28,18 +28,18 @@ func TestReadAcceptsNumbersAsPeopleWriteThem(t *testing.T) {
 func TestReadGuessesNoNumbers(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "t.csv")
 	for text, remark := range map[string]string{
-		"zone,x\neu,\"1,004\"\nus,\"2,500\"\n": "frame.CSV.Sheet",
+		"zone,x\neu,\"1,004\"\nus,\"2,500\"\n": "ambiguous",
 		"zone,x\neu,1\nus,2\nna,timeout\n":     `"timeout"`,
 		"zone,x\neu,1\nus,2\nna,none\n":        `"none"`,
 	} {
 		nb.Check(os.WriteFile(path, []byte(text), 0o666))
-		f, remarks, _ := readFrame(path)
-		if nb.Must(f.Column("x")).Kind() != frame.String || !strings.Contains(strings.Join(remarks, "\n"), remark) {
-			t.Errorf("%q: got\n%v%q", text, f, remarks)
+		m, remarks, _ := readFile(path)
+		if m.column("x").Kind() != frame.String || !strings.Contains(strings.Join(remarks, "\n"), remark) {
+			t.Errorf("%q: got\n%v%q", text, m, remarks)
 		}
 	}
 	From(nb.Must(frame.New(frame.Strings("id", []string{"1", "n/a"}), frame.Ints("n", []int64{1, 2})))).Save(path)
-	if f, remarks, _ := readFrame(path); csvOf(From(f), "id", "n") != "1,1\nn/a,2\n" || remarks != nil {
+	if f, remarks, _ := readFile(path); csvOf(f, "id", "n") != "1,1\nn/a,2\n" || remarks != nil {
 		t.Errorf("a column that was saved as text: got\n%v%q", f, remarks)
 	}
 }

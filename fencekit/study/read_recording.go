@@ -1,10 +1,16 @@
 package study
 
 import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
 	"fence/fencekit"
 	"fence/fencekit/recordings"
 	"fence/internal/input/filename"
 	"fence/internal/input/infile"
+	"fence/internal/input/textfile"
 )
 
 // isRecording reports whether the argument of [Read] has the form file(…), or names a log of pauses.
@@ -31,5 +37,12 @@ func readRecording(path string, parameters []string) Table {
 	if r.Remark != "" {
 		say(unsaid([]string{r.Remark}))
 	}
-	return From(withFileOrigin(fencekit.PauseTable(r), r.Name, parameters), parameters...)
+	return From(withFileOrigin(fencekit.PauseTable(r), r.Name, parameters), parameters...).from(filename.Expand(r.Name)...)
+}
+
+// isRegularFile reports whether a file can be read again, and has one of the endings if any are given.
+func isRegularFile(path string, endings ...string) bool {
+	ending := strings.ToLower(filepath.Ext(textfile.Unpacked(path)))
+	info, err := os.Stat(path)
+	return (endings == nil || slices.Contains(endings, ending)) && err == nil && info.Mode().IsRegular()
 }

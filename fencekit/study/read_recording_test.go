@@ -47,7 +47,7 @@ func TestReadGivesThePausesOfALog(t *testing.T) {
 	if !slices.Equal(hosts.Floats("pause_ms"), []float64{100}) {
 		t.Errorf("got %v", hosts)
 	}
-	wantAll(t, "another table", mistake(func() { Read("results.dat") }), "unknown file extension")
+	wantAll(t, "another table", mistake(func() { Read("results.bin") }), "unknown file extension")
 }
 
 func TestARemarkOnARecordingAppearsOnceInANotebook(t *testing.T) {

@@ -87,7 +87,6 @@ func TestSavedBlanksAreKept(t *testing.T) {
 func TestReadRemarksOnLikelySlips(t *testing.T) {
 	for text, want := range map[string]string{
 		"x,y\nFixed,1\nfixed,2\n":               `"Fixed" and "fixed"`,
-		"1,2.5\n2,3.5\n":                        "header",
 		"x,y\n01/02/2026,1\n03/02/2026,2\n":     "1 February 2026 or 2 January 2026",
 		"x,y\n01/02/2026,1\n13/02/2026,2\n":     "",
 		"x,1,2\n10-12,1,2\n2026-01-05,2,3\n":    "",

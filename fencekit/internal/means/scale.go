@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"fence/fencekit/interval"
+	"fence/internal/arith"
 )
 
 // The interval of a few events depends on the size of one event: with none in n trials, the upper limit is 3/n events.
@@ -145,6 +146,20 @@ func (sc Scale) Correct(s *Sums, student interval.Interval, level float64) inter
 		v.High = min(v.High, 100)
 	}
 	return v
+}
+
+// MayCorrect reports false for values whose interval [Scale.Correct] leaves as it is, since none is 0 and none makes
+// up half of them. Such a value would equal one of the two before it in about a quarter of all places.
+func (sc Scale) MayCorrect(values []float64) bool {
+	repeats, a, b := 0, math.NaN(), math.NaN()
+	for _, x := range values {
+		if x == 0 {
+			return true
+		}
+		repeats += arith.One[int](x == a || x == b)
+		a, b = x, a
+	}
+	return sc.declared == Share || repeats >= len(values)/4-2
 }
 
 // Difference is like [Pairs.Difference].

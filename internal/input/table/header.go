@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"fence/internal/input/duration"
+	"fence/internal/input/timestamp"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -37,7 +38,7 @@ func (t *Reader) preface() (err error) {
 	sep, said := strings.CutPrefix(strings.Trim(first, "\"\r"), "sep=")
 	switch {
 	case s.Mark != "" && strings.HasPrefix(first, s.Mark):
-		s.Exact = true
+		s.Exact, s.KeepBlanks = true, s.KeepBlanks || s.Foreign
 		t.Marked, err = s.takeLine()
 	case said && !s.Exact && len(sep) == 1 && strings.Contains(separators, sep): // as Excel has it
 		s.Comma, t.Foreign = cmp.Or(s.Comma, sep[0]), true
@@ -97,7 +98,7 @@ func (t *Reader) header() (err error) {
 			return err
 		}
 		s.skip(len(t.Header.text))
-		t.CRLF, t.guarded = strings.HasSuffix(t.Header.text, "\r\n"), t.announcesGuards()
+		t.guarded = t.announcesGuards()
 		t.unguard(t.Header)
 		s.Header = t.Header.texts()
 		t.passQuoted(t.Header)
@@ -128,14 +129,14 @@ func (t *Reader) header() (err error) {
 func (t *Reader) findHeader() ([]Row, error) {
 	s := &t.in
 	// Comments may fill the whole window.
-	for s.more() && s.text[0] == '#' && (!s.KeepRows || strings.HasPrefix(s.text, "# ")) && strings.Count(s.text, s.end+"#") > sampleRows {
+	for s.more() && s.text[0] == '#' && (!s.KeepMarked || strings.HasPrefix(s.text, "# ")) && strings.Count(s.text, s.end+"#") > sampleRows {
 		for n := 0; n < sampleRows && s.text[0] == '#'; n++ {
 			if err := t.comment(); err != nil {
 				return nil, err
 			}
 		}
 	}
-	if s.Comma == 0 {
+	if s.Comma == 0 || s.Comma == '\t' && !s.KeepRows && !strings.Contains(s.text, "\t") { // a misnamed .tsv file
 		s.Comma = t.findSeparator()
 	}
 	s.separate(s.Comma)
@@ -180,17 +181,37 @@ func (t *Reader) findSeparator() byte {
 			best, most, width = i, score, len(header.Cells)
 		}
 	}
+	if width <= 1 && !t.in.KeepRows && t.hasColumnsBetweenBlanks() {
+		t.Foreign = true
+		t.note(Row{}, "columns are separated by blanks")
+		return ' '
+	}
 	if t.Foreign = t.Foreign || best > 0; best > 0 && width > 1 {
 		t.note(Row{}, "columns are separated by "+separatorNames[best])
 	}
 	return separators[best]
 }
 
+// hasColumnsBetweenBlanks reports whether blanks cut all rows into the same number of cells, of which some are numbers.
+// A single value may have blanks too, as 12 ms and 1 024 do.
+func (t *Reader) hasColumnsBetweenBlanks() bool {
+	t.in.separate(' ')
+	header, below := t.split(t.in.ahead(sampleRows))
+	isSplit := func(row Row) bool {
+		line := strings.TrimSpace(row.text)
+		_, notTime := timestamp.Parse(timestamp.Complete(line))
+		return !IsNumber(line) && !duration.Valid(line) && notTime == timestamp.ErrNone &&
+			slices.ContainsFunc(row.Cells, Cell.numeric)
+	}
+	differs := func(row Row) bool { return row.broken || len(row.Cells) != len(header.Cells) }
+	return len(header.Cells) > 1 && !slices.ContainsFunc(below, differs) && slices.ContainsFunc(below, isSplit)
+}
+
 // split picks the header from the first rows, and returns the rows below it that are no comments.
 func (t *Reader) split(all []Row) (header Row, below []Row) {
 	rows := slices.DeleteFunc(slices.Clone(all), Row.commented)
 	if len(rows) == 0 {
-		if t.in.KeepRows && len(all) > 0 {
+		if t.in.KeepMarked && len(all) > 0 {
 			return all[0], nil
 		}
 		return Row{}, nil
@@ -198,7 +219,8 @@ func (t *Reader) split(all []Row) (header Row, below []Row) {
 	// A header may begin with # itself, as in "#,name" and in NumPy's files.
 	if n := slices.IndexFunc(all, func(r Row) bool { return !r.commented() }); n > 0 && !rows[0].heads(rows[1:]) {
 		width, last := len(rows[0].Cells), all[n-1]
-		if t.in.KeepRows && all[0].filled() == width && !slices.ContainsFunc(all, func(r Row) bool { return len(r.Cells) != width }) {
+		differs := func(r Row) bool { return len(r.Cells) != width }
+		if t.in.KeepMarked && all[0].filled() == width && !slices.ContainsFunc(all, differs) && t.in.Comma != ' ' {
 			return all[0], rows
 		}
 		if last.filled() == width && last.heads(rows) && !strings.Contains(last.text, ":") {

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -51,8 +52,8 @@ func (t *Reader) Number(column int, text string) (string, error) {
 	return number, nil
 }
 
-// numberRemarks returns one remark for all the columns with the same decimal mark, with an example from the first.
-func (t *Reader) numberRemarks() (all []string) {
+// NumberRemarks returns one remark for all the columns with the same decimal mark, with an example from the first.
+func (t *Reader) NumberRemarks() (all []string) {
 	remarked := sliceutil.Where(sliceutil.UpTo(len(t.columns)), func(i int) bool { return t.columns[i].remark != "" })
 	for _, mark := range sliceutil.Distinct(sliceutil.Map(remarked, func(i int) byte { return t.columns[i].mark })) {
 		alike := sliceutil.Where(remarked, func(i int) bool { return t.columns[i].mark == mark })
@@ -67,6 +68,22 @@ func (t *Reader) numberRemarks() (all []string) {
 
 // IsDecimalMark reports whether Number takes mark for the decimal mark of a column.
 func (t *Reader) IsDecimalMark(column int, mark byte) bool { return t.columns[column].mark == mark }
+
+// HasPlainPoints reports whether Number takes a point in a column for its decimal mark, and has no remark on that.
+func (t *Reader) HasPlainPoints(column int) bool {
+	mark := t.columns[column].mark
+	return mark == '.' || mark == 0 && !t.commas && t.in.Comma != ';'
+}
+
+// Respell returns a number in any spelling as strconv reads it, without regard to the other cells. It returns "" for
+// 1,234, which could mean two things, and false if the text is no number.
+func Respell(text string) (plain string, isNumber bool) {
+	point, comma := respell(text, '.'), respell(text, ',')
+	if point != "" && comma != "" && point != comma && strings.Contains(text, ",") {
+		return "", true
+	}
+	return cmp.Or(point, comma), (point != "" || comma != "") && !isAddress(text)
+}
 
 // IsUnproven reports whether the decimal mark of a column is a guess that no other column supports. A point in plain
 // CSV is no guess.

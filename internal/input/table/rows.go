@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"fence/internal/lazyregexp"
 	"fence/internal/textutil"
 )
 
@@ -27,13 +28,13 @@ func (t *Reader) next(row *Row, gap bool) (isData bool, err error) {
 	s := &t.in
 	*row, err = s.peek(row.Cells)
 	row.gap = gap
-	if !s.Exact && t.isComment(*row, err) {
+	if !s.Exact && (s.text[0] == '#' || s.text[0] == '"') && t.isComment(*row, err) {
 		return false, t.comment()
 	}
 	if err != nil {
 		return false, err
 	}
-	if !s.Exact && t.isFooter(*row) {
+	if !s.Exact && s.err != nil && t.isFooter(*row) {
 		for _, row := range s.ahead(mostNotes) {
 			if err := t.leaveOut(row, AsFooter); err != nil {
 				return false, err
@@ -65,11 +66,12 @@ func (t *Reader) next(row *Row, gap bool) (isData bool, err error) {
 // isComment reports whether the next line, which peek has read as a row or refused, is a comment.
 func (t *Reader) isComment(row Row, err error) bool {
 	switch {
-	case err != nil || len(row.Cells) != len(t.in.Header):
+	case err != nil || len(row.Cells) != len(t.in.Header) || t.in.skipMark() > 0:
 		return t.in.text[0] == '#'
 	case !row.commented():
 		return false
-	case t.in.KeepRows && !(strings.HasPrefix(row.text, "# ") && t.columns[0].onlyFigures()):
+	case t.in.KeepMarked && !(strings.HasPrefix(row.text, "# ") && (t.tally()[0].onlyFigures() || row.filled() == 1 &&
+		!t.in.KeepRows)):
 		return false
 	case t.in.KeepRows || slices.ContainsFunc(row.Cells, Cell.figure),
 		row.filled() > 1 && isFigure(strings.TrimLeft(row.Cells[0].Text, "# ")):
@@ -121,11 +123,16 @@ func (t *Reader) isFooter(row Row) bool {
 	}
 	apart := row.gap || row.filled() == 1 && len(t.columns) > 1 && strings.Contains(strings.TrimSpace(row.Cells[0].Text), " ")
 	if len(row.Cells) == len(s.Header) {
-		apart = apart && t.columns[0].onlyFigures() && (row.gap || !s.KeepRows) || row.gap && len(t.columns) > 1 && !s.KeepRows
+		isProse := footnote.MatchString(row.Cells[0].Text) && row.filled() == 1
+		apart = apart && t.tally()[0].onlyFigures() && (row.gap || !s.KeepRows) ||
+			(row.gap || isProse) && len(t.columns) > 1 && !s.KeepRows
 	}
 	return apart && strings.Count(s.text, s.end) < mostNotes &&
 		!slices.ContainsFunc(s.ahead(mostNotes), func(r Row) bool { return !r.commented() && !t.isNote(r) })
 }
+
+// footnote matches a text that is no name of a row: "Source: staging", "* estimated", or a sentence.
+var footnote = lazyregexp.New(`^\s*[*†©]|: |\S(\s+\S+){4}|\s.*\pL{3}\.$`)
 
 // isNote reports whether a row begins with words, and is too short for data.
 func (t *Reader) isNote(row Row) bool {

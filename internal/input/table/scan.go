@@ -30,6 +30,7 @@ type scanner struct {
 func (s *scanner) separate(comma byte) {
 	s.Comma, s.stops = comma, [256]bool{'\n': true, '\r': true, '"': true}
 	s.stops[comma] = true
+	s.stops['\t'] = s.stops['\t'] || comma == ' '
 }
 
 // fill reads until the text has n bytes or the input ends. It doubles the text, so that a byte is copied only a few times.
@@ -39,6 +40,8 @@ func (s *scanner) fill(n int) {
 	}
 	if s.buf == nil {
 		s.buf = make([]byte, 4<<10)
+	} else if s.line > 1000 && len(s.buf) < window/2 { // the input is long enough to be worth it
+		s.buf = make([]byte, window/2)
 	}
 	var b strings.Builder
 	b.Grow(2 * len(s.text))
@@ -119,7 +122,11 @@ func (s *scanner) takeLine() (string, error) {
 // peek returns the next row without consuming it. Its cells overwrite the given ones.
 func (s *scanner) peek(cells []Cell) (Row, error) {
 	row := Row{Line: s.line, Cells: cells[:0], end: s.end}
-	for at := 0; ; {
+	if s.peekPlain(&row) {
+		return row, s.checkBytes(row)
+	}
+	row.Cells = row.Cells[:0]
+	for at := s.skipMark(); ; {
 		c, next, err := s.cell(at, len(row.Cells))
 		switch {
 		case err != nil:
@@ -137,9 +144,19 @@ func (s *scanner) peek(cells []Cell) (Row, error) {
 		row.Cells = append(row.Cells, c)
 		row.wraps = row.wraps || c.Quoted && strings.Contains(c.Text, s.end)
 		problem := "a quote inside an unquoted field: put the field in quotes and write the quote as \"\""
+		if s.Comma == ' ' { // any run of blanks separates, except at the end of a line
+			next = s.blanks(next)
+		}
 		switch rest := s.text[next:]; {
 		case rest != "" && rest[0] == s.Comma:
 			at = next + 1
+			continue
+		case s.Comma == ' ' && rest != "" && rest[0] > ' ' && s.stops[s.text[next-1]] && s.text[next-1] != '"':
+			at = next
+			continue
+		case s.Comma == ' ' && next+1 >= len(s.text) && s.err == nil:
+			s.fill(len(s.text) + 1)
+			row.Cells = row.Cells[:len(row.Cells)-1]
 			continue
 		case strings.HasPrefix(rest, "\r\n"):
 			next++
@@ -154,6 +171,44 @@ func (s *scanner) peek(cells []Cell) (Row, error) {
 		}
 		return row, s.fault(next, len(row.Cells)-1, "%s", problem)
 	}
+}
+
+// peekPlain is the fast path of peek, for a short line without quotes.
+func (s *scanner) peekPlain(row *Row) bool {
+	end := strings.IndexByte(s.text[:min(len(s.text), s.MaxField, s.MaxRow, MaxColumns)], '\n')
+	if end < 0 || s.end != "\n" || s.Comma == ' ' {
+		return false
+	}
+	line, cells, from := strings.TrimSuffix(s.text[:end], "\r"), row.Cells, 0
+	for i := 0; i <= len(line); i++ {
+		for i < len(line) && !s.stops[line[i]] {
+			i++
+		}
+		if i < len(line) && line[i] != s.Comma {
+			return false
+		}
+		c := Cell{Text: line[from:i], at: from}
+		if !s.KeepBlanks && mayBePadded(c.Text) {
+			c.Text, c.at = strings.Trim(c.Text, padding), s.blanks(from)
+		}
+		cells, from = append(cells, c), i+1
+	}
+	row.Cells, row.text = cells, s.text[:end+1]
+	return true
+}
+
+const padding = " \t\u00a0\u202f" // also no-break spaces
+
+func mayBePadded(text string) bool {
+	return text != "" && (text[0]-'!' > '~'-'!' || text[len(text)-1]-'!' > '~'-'!')
+}
+
+// skipMark returns where the first cell of a line begins. Between blanks, the # of "# nodes wait" is no cell.
+func (s *scanner) skipMark() int {
+	if s.Comma == ' ' && strings.HasPrefix(s.text, "# ") {
+		return 1
+	}
+	return 0
 }
 
 // cell reads cell number n of a row, as far as the text goes, and returns where it ends.
@@ -177,8 +232,8 @@ func (s *scanner) cell(at, n int) (c Cell, end int, err error) {
 		return c, 0, s.fault(c.at, n, "the field is longer than %d bytes", s.MaxField)
 	case c.Quoted:
 		c.Text = strings.ReplaceAll(c.Text, `""`, `"`)
-	case !s.KeepBlanks:
-		c.Text = strings.Trim(c.Text, " \t\u00a0\u202f") // also no-break spaces
+	case !s.KeepBlanks && mayBePadded(c.Text):
+		c.Text = strings.Trim(c.Text, padding)
 	}
 	return c, end, nil
 }
@@ -198,7 +253,7 @@ func closingQuote(text string, open int) int {
 
 // blanks returns the place behind the padding that begins at a place.
 func (s *scanner) blanks(at int) int {
-	for !s.KeepBlanks && at < len(s.text) && (s.text[at] == ' ' || s.text[at] == '\t') && s.text[at] != s.Comma {
+	for !s.KeepBlanks && at < len(s.text) && (s.text[at] == ' ' || s.text[at] == '\t' && s.Comma != '\t') {
 		at++
 	}
 	return at

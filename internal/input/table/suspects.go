@@ -79,8 +79,11 @@ func (r Row) Shifted() (Suspect, bool) {
 // Suspects returns the lines so far that look like data but were not read as rows, in the order of the text. A caller
 // that draws a conclusion from the absence of a row must allow for them.
 func (t *Reader) Suspects() []Suspect {
+	if t.passed == nil {
+		return nil
+	}
 	var all []Suspect
-	figureColumns := sliceutil.Count(t.columns, func(c column) bool { return c.onlyFigures() })
+	figureColumns := sliceutil.Count(t.tally(), func(c column) bool { return c.onlyFigures() })
 	for _, lines := range t.passed {
 		var shaped []Suspect
 		for _, s := range lines {
@@ -200,7 +203,6 @@ func splitLine(line string, comma byte) (fields []string, open int) {
 
 var (
 	timeOfDay = lazyregexp.New(`\d:\d\d`)
-	noValue   = lazyregexp.New(`(?i)^(|-|#?n/?a|nan|null|none)$`)
 	// prose matches the beginning of a comment such as "# sizes" or "#sizes: 1".
 	prose = lazyregexp.New(`^#+(\s|$)|:(\s|$)|=`)
 )
@@ -224,7 +226,7 @@ func (t *Reader) hasShape(s Suspect) bool {
 	}
 	for i := first; i < len(s.Cells); i++ {
 		fits := isFigure(s.Cells[i]) || timeOfDay.MatchString(s.Cells[i])
-		if !fits && t.columns[i].onlyFigures() && !noValue.MatchString(s.Cells[i]) && s.Cause != AsFooter {
+		if !fits && t.columns[i].onlyFigures() && !IsGap(s.Cells[i]) && s.Cause != AsFooter {
 			return false
 		}
 		hasFigure = hasFigure || fits
@@ -240,7 +242,7 @@ func (t *Reader) hasLooseShape(s Suspect, figureColumns int) bool {
 	}
 	figures := sliceutil.Count(s.Loose, isFigure)
 	first := s.Loose[0]
-	fitsColumn := !t.columns[0].onlyFigures() || isFigure(first) || noValue.MatchString(strings.TrimLeft(first, "#"))
+	fitsColumn := !t.columns[0].onlyFigures() || isFigure(first) || IsGap(strings.TrimLeft(first, "#"))
 	if s.Cause == InQuotes {
 		return figures >= max(figureColumns, 1) && fitsColumn && (len(s.Loose) > 1 || len(t.columns) <= 2)
 	}

@@ -37,10 +37,15 @@ type Options struct {
 
 	AnyBytes   bool   // cells need not be UTF-8
 	KeepBlanks bool   // blanks around a cell belong to it, unless the names are padded too
-	KeepRows   bool   // in doubt, a row as wide as the header is data: it may be empty, begin with # or be called total
+	KeepRows   bool   // in doubt, a row as wide as the header is data: it may be empty, or have only a first cell
+	KeepMarked bool   // so is one that begins with #, such as #812
 	Foreign    bool   // sets Reader.Foreign, whatever the layout
 	Exact      bool   // nothing is assumed: the first row is the header, and all others are data
 	Mark       string // a first line that begins with it goes to Reader.Marked, and sets Exact
+
+	// Kept returns a cell of an earlier row, if the caller keeps them all. The reader then adds up the columns only when
+	// it meets a row that may hold their totals.
+	Kept func(row, column int) string
 }
 
 // Cell is a field of a row.
@@ -62,6 +67,9 @@ type Row struct {
 	wide      bool   // it had more fields than the header
 }
 
+// Size returns the number of bytes in the row as it is written.
+func (r Row) Size() int { return len(r.text) }
+
 // Place returns the line and the byte in it, both from 1, at which a cell begins.
 func (r Row) Place(cell int) (line, column int) {
 	if !r.wraps { // without a search, since a caller may ask for each of 100,000 cells
@@ -74,7 +82,10 @@ func (r Row) place(at int) (line, column int) {
 	return r.Line + strings.Count(r.text[:at], r.end), at - strings.LastIndex(r.text[:at], r.end)
 }
 
-func (c Cell) filled() bool   { return c.Text != "" && (c.Quoted || strings.TrimSpace(c.Text) != "") }
+func (c Cell) filled() bool {
+	return c.Text != "" && (c.Quoted || !mayBePadded(c.Text) || strings.TrimSpace(c.Text) != "")
+}
+
 func (r Row) filled() int     { return sliceutil.Count(r.Cells, Cell.filled) }
 func (r Row) first() int      { return slices.IndexFunc(r.Cells, Cell.filled) }
 func (r Row) texts() []string { return sliceutil.Map(r.Cells, func(c Cell) string { return c.Text }) }
@@ -102,21 +113,21 @@ func (e *Error) Error() string {
 
 // Reader reads one table, a row at a time.
 type Reader struct {
-	Cautious Cautious // about the rows so far
-	Names    []string // of the columns, which may be empty or repeated; nil if the text has no row at all
-	Header   Row      // where the names are
-	Marked   string   // see Options.Mark
-	Titles   []string // the lines above the header that are not comments
-	Foreign  bool     // the layout shows that Fence did not write the file
-	CRLF     bool     // lines end as a spreadsheet ends them, and Fence does not
+	Names   []string // of the columns, which may be empty or repeated; nil if the text has no row at all
+	Header  Row      // where the names are
+	Marked  string   // see Options.Mark
+	Titles  []string // the lines above the header that are not comments
+	Foreign bool     // the layout shows that Fence did not write the file
 
-	in      scanner
-	columns []column
-	rows    int  // of data, so far
-	summed  bool // the last row was one of totals
-	guarded bool // see unguard
-	remarks []remark
-	passed  [][]Suspect // single lines that were left out, and the lines of each row that has several
+	in             scanner
+	columns        []column
+	rows           int  // of data, so far
+	tallied        int  // the rows that the columns describe; see Options.Kept
+	summed         bool // the last row was one of totals
+	guarded        bool // see unguard
+	lacksFirstCell bool // some row of data does
+	remarks        []remark
+	passed         [][]Suspect // single lines that were left out, and the lines of each row that has several
 
 	empty     []string // see noCells
 	timedRows int      // of the first timeSample rows, those that begin with a time
@@ -177,7 +188,10 @@ func (t *Reader) note(row Row, what string) {
 }
 
 // Remarks says what has been assumed so far, a sentence each, without the name of the file.
-func (t *Reader) Remarks() (all []string) {
+func (t *Reader) Remarks() []string { return append(t.RowRemarks(), t.NumberRemarks()...) }
+
+// RowRemarks returns those remarks that are on the layout and the rows.
+func (t *Reader) RowRemarks() (all []string) {
 	for _, r := range t.remarks {
 		if r.line > 0 {
 			r.what = fmt.Sprintf("line %d, %q, %s", r.line, r.text, r.what)
@@ -190,7 +204,7 @@ func (t *Reader) Remarks() (all []string) {
 	if remark := t.quoteRemark(); remark != "" {
 		all = append(all, remark)
 	}
-	return append(all, t.numberRemarks()...)
+	return all
 }
 
 // Ignore withdraws the remark on the numbers of a column that is not used after all.

@@ -65,17 +65,20 @@ var layouts = []struct{ text, want, remark, kept string }{
 	// Empty rows and columns.
 	{",,,\n,n,,d_ms\n,1,,12\n,,,\n,2,,13\n", plain, "2 empty columns", ""},
 	{"n,d_ms\n1,12\n2,13\n,\n", plain, "is empty", plain + " / |"},
-	{"n,d_ms\n1,12\nn,d_ms\n2,13\n", plain, "repeats the header", "n|d_ms / 1|12 / n|d_ms / 2|13"},
+	{"n,d_ms\n1,12\nn,d_ms\n2,13\n", plain, "repeats the header", ""},
 	// Below the table.
-	{"n,d_ms\n1,12\n2,13\nTotal,25\n", plain, "left out as a row of totals", plain + " / Total|25"},
+	{"n,d_ms\n1,12\n2,13\nTotal,25\n", plain, "left out as a row of totals", ""},
 	{"n,d_ms\r\n1,12\r\n2,13\r\nTotal,25\r\nMax,13\r\n", plain, "totals (and 1 more)", ""},
 	{"s;d\nShell;2\nTotal;2\nBP;5\n", "s|d / Shell|2 / Total|2 / BP|5", "is kept", ""},
 	{"s;d\na;0\nb;0\ntotal;0\n", "s|d / a|0 / b|0 / total|0", "is kept", ""},
 	{"n,d_ms\n1,12\n2,13\n,25\n", plain + " / |25", "may be a row of totals", ""},
-	{"s,d\na,1\nb,3\nSum:,4\nMax,3\n", "s|d / a|1 / b|3", "totals (and 1 more)", "s|d / a|1 / b|3 / Sum:|4 / Max|3"},
+	{"s,d\na,1\nb,3\nSum:,4\nMax,3\n", "s|d / a|1 / b|3", "totals (and 1 more)", ""},
 	{"s;d\na;1,250\nb;1,500\nSumme;2,750\n", "s|d / a|1.250 / b|1.500", "left out as a row of totals", ""},
 	{"s,n,d\na,1,5\nb,2,6\ntotal,3,7\n", "s|n|d / a|1|5 / b|2|6 / total|3|7", "is kept", ""},
 	{"s,d\nEva,1\nMax,1\n", "s|d / Eva|1 / Max|1", "is kept", ""},
+	{"# n  d_ms\n1 12 \n  2\t13\n", plain, "separated by blanks", "# n  d_ms / 1 12  /   2\t13"},
+	{"s,d\na,1\nSource: lab,\n", "s|d / a|1", "as a footer", "s|d / a|1 / Source: lab|"},
+	{"s,d\na,1\nNew York,\n", "s|d / a|1 / New York|", "", ""},
 	{"n,d_ms\n1,12\n2,13\n(2 rows)\n", plain, "as a footer", ""},
 	{"n;d_ms\n1;12\n2;13\n;\nMade by me;\n", plain, "as a footer", ""},
 	{"n,d_ms\n1,12\nno value\n2,13\n", "line 3, column 1: 1 field, the header has 2", "", ""},
@@ -109,7 +112,7 @@ func TestLayouts(t *testing.T) {
 		if c.kept == "" {
 			c.kept = c.want
 		}
-		if got, _ := read(strings.NewReader(c.text), Options{KeepRows: true, KeepBlanks: true}); got != c.kept {
+		if got, _ := read(strings.NewReader(c.text), Options{KeepRows: true, KeepMarked: true, KeepBlanks: true}); got != c.kept {
 			t.Errorf("%.80q, rows kept: got %.80s, want %s", c.text, got, c.kept)
 		}
 	}
@@ -164,7 +167,7 @@ func TestCRLineEndings(t *testing.T) {
 		text, want string
 		options    Options
 	}{
-		{"n,note\r# 1,\"x\ny\"\r2,z\r", "n|note / # 1|x\ny / 2|z", Options{KeepRows: true}},
+		{"n,note\r# 1,\"x\ny\"\r2,z\r", "n|note / # 1|x\ny / 2|z", Options{KeepRows: true, KeepMarked: true}},
 		{"n:note\r1:\"x\ny\"\r2:z\r", "n|note / 1|x\ny / 2|z", Options{Comma: ':'}},
 		{"# disks, \"old\rn,note\r1,x\r", "n|note / 1|x", Options{}},
 		{"# schema: [\"m,\"]\rn,note\r1,\"x\ny\"\r", "n|note / 1|x\ny", Options{Mark: "# schema: "}},

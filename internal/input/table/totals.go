@@ -8,28 +8,15 @@ import (
 	"strings"
 )
 
-// mostSummed is how many rows are added up where the sums can only lead to a remark. Adding parses each number a second time.
-const mostSummed = 5000
-
-// Cautious is true if rows or cells were left as they are, for fear that Fence wrote the file.
-type Cautious bool
-
-// keepsAll reports whether Fence may have written the file from a frame. Then every row is data, whatever it looks like.
-func (t *Reader) keepsAll() bool { return t.in.KeepRows && !t.Foreign && !t.CRLF }
-
-// isData tells data from a repeated header and from totals, and adds it to the sums.
+// isData tells data from a repeated header and from totals.
 func (t *Reader) isData(row Row) bool {
 	if t.repeatsHeader(row) {
-		if !t.keepsAll() {
-			t.note(row, "repeats the header and is left out")
-			return false
-		}
-		t.Cautious = true
-		t.note(row, "repeats the header, and is kept")
+		t.note(row, "repeats the header and is left out")
+		return false
 	}
 	if t.summed = t.isTotals(row); t.summed {
 		t.note(row, "is left out as a row of totals")
-		for i := range t.columns {
+		for i := range t.tally() {
 			t.columns[i].part = 0
 		}
 		return false
@@ -37,26 +24,41 @@ func (t *Reader) isData(row Row) bool {
 	if t.rows < timeSample && !row.wraps && timeOfDay.MatchString(row.Cells[0].Text) {
 		t.timedRows++
 	}
-	if t.rows++; t.rows > mostSummed && t.keepsAll() {
-		return true
-	}
-	for i, cell := range row.Cells {
-		if c := &t.columns[i]; cell.figure() {
-			c.figures++
-			if !math.IsNaN(c.sum) {
-				x := t.value(c, cell.Text)
-				c.sum, c.part = c.sum+x, c.part+x
-			}
-		} else if cell.filled() {
-			c.words++
+	t.lacksFirstCell = t.lacksFirstCell || !row.Cells[0].filled()
+	if t.rows++; t.in.Kept == nil {
+		for i, cell := range row.Cells {
+			t.count(&t.columns[i], cell)
 		}
+		t.tallied++
 	}
 	return true
 }
 
+// tally returns the columns, after it has counted and added up all rows so far.
+func (t *Reader) tally() []column {
+	for ; t.tallied < t.rows; t.tallied++ {
+		for i := range t.columns {
+			t.count(&t.columns[i], Cell{Text: t.in.Kept(t.tallied, i)})
+		}
+	}
+	return t.columns
+}
+
+func (t *Reader) count(c *column, cell Cell) {
+	switch {
+	case cell.figure():
+		if c.figures++; !math.IsNaN(c.sum) {
+			x := t.value(c, cell.Text)
+			c.sum, c.part = c.sum+x, c.part+x
+		}
+	case cell.filled() && !IsGap(cell.Text):
+		c.words++
+	}
+}
+
 func (t *Reader) repeatsHeader(row Row) bool {
 	return slices.EqualFunc(row.Cells, t.Names, func(c Cell, name string) bool { return c.Text == name && !c.figure() }) &&
-		slices.ContainsFunc(t.columns, func(c column) bool { return c.onlyFigures() })
+		slices.ContainsFunc(t.tally(), func(c column) bool { return c.onlyFigures() })
 }
 
 // isTotals reports whether a row sums up those above it. Its label is not enough, since a service may be called total.
@@ -65,19 +67,21 @@ func (t *Reader) isTotals(row Row) bool {
 	if at < 0 || t.rows == 0 || at == 0 && row.Cells[0].figure() {
 		return false
 	}
-	label, first := labelOf(row.Cells[at].Text), t.columns[0]
+	label := labelOf(row.Cells[at].Text)
+	if label == noLabel && (at == 0 || t.lacksFirstCell) { // only the first row without a first cell is suspect
+		return false
+	}
+	t.tally()
 	switch {
-	case label == noLabel: // only the first row without a first cell is suspect
-		if at == 0 || t.rows < 2 || first.figures+first.words < t.rows || !t.addsUp(row, sumLabel) {
+	case label == noLabel:
+		if t.rows < 2 || !t.addsUp(row, noLabel) {
 			return false
 		}
-	case t.keepsAll():
 	case t.summed, t.columns[at].onlyFigures() && !t.in.KeepRows:
 		return true
 	case t.addsUp(row, label) && (t.rows > 1 || strings.TrimSpace(t.in.text) == ""): // the second row may equal the first by chance
 		return true
 	}
-	t.Cautious = true
 	t.note(row, "may be a row of totals, and is kept")
 	return false
 }
@@ -89,9 +93,13 @@ func (t *Reader) addsUp(row Row, label int) (proved bool) {
 		c := &t.columns[i]
 		x := t.value(c, cell.Text)
 		near := func(y float64) bool { return math.Abs(x-y) <= 0.005*math.Abs(y) } // cells are saved as they are shown, rounded
-		if label == sumLabel && (near(c.sum) || near(c.part)) || label == meanLabel && near(c.sum/float64(c.figures)) {
+		isSum := (label == sumLabel || label == noLabel) && (near(c.sum) || near(c.part))
+		isMean := near(c.sum / float64(c.figures))
+		switch {
+		case isSum, label == meanLabel && isMean:
 			proved = proved || x != 0
-		} else if i != at && cell.filled() && cell.Text != "-" {
+		case label == sumLabel && t.rows > 1 && (isMean || strings.HasSuffix(cell.Text, "%")): // these do not add up
+		case i != at && cell.filled() && !IsGap(cell.Text):
 			return false
 		}
 	}
@@ -124,8 +132,13 @@ const (
 
 // labelOf goes by the first word of a cell.
 func labelOf(text string) int {
-	if end := strings.IndexAny(text, " :("); end >= 0 {
-		text = text[:end]
+	for i := range len(text) {
+		if b := text[i]; b == ' ' || b == ':' || b == '(' {
+			text = text[:i]
+			break
+		} else if b < 'A' {
+			return noLabel
+		}
 	}
 	switch strings.ToLower(text) {
 	case "total", "totals", "subtotal", "grand", "sum", "overall",

@@ -36,8 +36,8 @@ type Column struct {
 func (o Order) ParseColumn(cells []string) (Column, error) {
 	first := slices.IndexFunc(cells, func(cell string) bool { return cell != "" })
 	if first >= 0 {
-		if _, err := Parse(Complete(cells[first])); err == ErrNone {
-			return Column{}, notATime(cells[first], err)
+		if err := CheckCell(cells[first]); err != nil {
+			return Column{}, err
 		}
 	}
 	c := Column{Times: make([]time.Time, len(cells)), Order: o, Alike: true}
@@ -74,6 +74,17 @@ func (o Order) ParseColumn(cells []string) (Column, error) {
 	return c, nil
 }
 
+// CheckCell returns an error unless a cell has the form of a time. It may still be ambiguous, or not exist.
+func CheckCell(cell string) error {
+	if _, ok := parsePlain(cell); ok {
+		return nil
+	}
+	if _, err := Parse(Complete(cell)); err == ErrNone {
+		return notATime(cell, err)
+	}
+	return nil
+}
+
 func (c *Column) add(row int, s Stamp) {
 	if c.First.IsZero() {
 		c.First = s
@@ -94,19 +105,14 @@ func notATime(cell string, err error) error {
 	return fmt.Errorf("%q is not a date or time such as 2026-12-24", cell)
 }
 
-// Parse reads a timestamp or a Unix time to compare with the cells. One without a zone or a date takes those of the
-// first cell.
-func (c Column) Parse(text string) (time.Time, error) {
-	s, unit := Unix(strings.TrimRight(text, "mnuµs"))
-	if unit == 0 {
-		var err error
-		if s, err = c.Order.Parse(Complete(text)); err != nil {
-			return time.Time{}, fmt.Errorf("%q: must be a timestamp such as %v", text, c.First)
-		}
-		s.Wall = s.Near(c.First.Wall.Truncate(day).Add(day / 2))
+// ParseValue reads a timestamp or a Unix time to compare with the cells.
+func (c Column) ParseValue(text string) (Stamp, error) {
+	if s, unit := Unix(strings.TrimRight(text, "mnuµs")); unit != 0 {
+		return s, nil
 	}
-	if !s.Zoned {
-		s.Offset = c.First.Offset
+	s, err := c.Order.Parse(Complete(text))
+	if err != nil {
+		return s, fmt.Errorf("%q: must be a timestamp such as %v", text, c.First)
 	}
-	return s.UTC(), nil
+	return s, nil
 }

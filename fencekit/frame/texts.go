@@ -1,0 +1,205 @@
+package frame
+
+import (
+	"iter"
+	"slices"
+	"strings"
+	"sync"
+
+	"fence/internal/arith"
+	"fence/internal/input/timestamp"
+)
+
+// texts holds the cells of a text column as numbers of words. Sorting, joining and grouping then move and compare
+// small integers, and a word is parsed once however many cells have it.
+type texts struct {
+	*lexicon
+	at []int32 // the word of each cell; 0 for a missing one
+}
+
+// A lexicon is shared by a column and by all selections of its rows, so it may have words that no cell has.
+type lexicon struct {
+	words      []string // words[0] is ""
+	isDistinct bool     // no word is listed twice
+
+	idsOnce sync.Once
+	ids     []int32 // the same number for equal words
+
+	stampsOnce sync.Once
+	stamps     timestamp.Column // the words as times
+	stampsErr  error
+}
+
+// intern returns n cells as texts. It stops looking up the cells of a column whose first few thousand nearly all differ,
+// as timestamps do, since that would cost much and save little.
+func intern(n int, cell func(i int) string) texts { return internCells(n, cell, true) }
+
+func internCells(n int, cell func(i int) string, mayStop bool) texts {
+	const few, sample, mostWords, latestBits = 32, 2048, 1 << 16, 10
+	words, at := make([]string, 1, min(n, few)+1), make([]int32, n)
+	numbers := make(map[string]int32, arith.One[int](!mayStop)*n)
+	numbers[""] = 0
+	var latest [1 << latestBits]int32 // finds most labels without hashing them
+	i := 0
+	for ; i < n; i++ {
+		if mayStop && (i == sample && len(words) > sample*99/100 || len(words) > mostWords) {
+			break
+		}
+		text := cell(i)
+		slot := &latest[place(glance(text), latestBits)]
+		if words[*slot] != text {
+			number, isKnown := numbers[text]
+			if !isKnown {
+				if n > few && mayStop { // copies lie close together, and keep no file in memory
+					text = strings.Clone(text)
+				}
+				number = int32(len(words))
+				numbers[text], words = number, append(words, text)
+			}
+			*slot = number
+		}
+		at[i] = *slot
+	}
+	isDistinct := i == n
+	for words = slices.Grow(words, n-i); i < n; i++ {
+		if text := cell(i); text != "" {
+			at[i], words = int32(len(words)), append(words, text)
+		}
+	}
+	return texts{&lexicon{words: words, isDistinct: isDistinct}, at}
+}
+
+// glance returns what tells most labels apart at little cost: their length and three of their bytes.
+func glance(s string) uint64 {
+	n := len(s)
+	if n == 0 {
+		return 0
+	}
+	return uint64(n) | uint64(s[0])<<16 | uint64(s[n/2])<<32 | uint64(s[n-1])<<48
+}
+
+// stored returns values in the form that a column keeps them in.
+func stored[T Value](values []T) any {
+	if cells, ok := any(values).([]string); ok {
+		return intern(len(cells), func(i int) string { return cells[i] })
+	}
+	return values
+}
+
+// valuesIn returns the values of a column, which must not be written to, and reports whether they have type T.
+func valuesIn[T Value](c Column) ([]T, bool) {
+	if t, ok := c.data.(texts); ok && kindOf[T]() == String {
+		return any(t.strings()).([]T), true
+	}
+	values, ok := c.data.([]T)
+	return values, ok
+}
+
+func (t texts) text(i int) string { return t.words[t.at[i]] }
+
+func (t texts) strings() []string { return picked(t.words, t.at) }
+
+// compact returns the same cells with only their own words.
+func (t texts) compact() texts { return intern(len(t.at), t.text) }
+
+// used yields the words of the cells, except "". A word may come more than once.
+func (t texts) used() iter.Seq[string] {
+	return func(yield func(string) bool) {
+		var seen []bool
+		if t.lexicon != nil && 2*len(t.words) < len(t.at) {
+			seen = make([]bool, len(t.words))
+		}
+		for _, k := range t.at {
+			if k == 0 || seen != nil && seen[k] {
+				continue
+			}
+			if seen != nil {
+				seen[k] = true
+			}
+			if !yield(t.words[k]) {
+				return
+			}
+		}
+	}
+}
+
+// find returns the first word of a cell that matches. It does not try "".
+func (t texts) find(matches func(string) bool) (word string, found bool) {
+	for word := range t.used() {
+		if matches(word) {
+			return word, true
+		}
+	}
+	return "", false
+}
+
+// mapTexts returns the result of f for each cell. It calls f once for a word that many cells have.
+func mapTexts[T any](t texts, f func(string) T) []T {
+	if len(t.words) > len(t.at) {
+		return mapped(t.at, func(k int32) T { return f(t.words[k]) })
+	}
+	return picked(mapped(t.words, f), t.at)
+}
+
+// edited returns the cells with each word replaced by the result of edit, which must leave "" as it is.
+func (t texts) edited(edit func(string) string) texts {
+	if !slices.ContainsFunc(t.words, func(word string) bool { return edit(word) != word }) {
+		return t
+	}
+	words := intern(len(t.words), func(k int) string { return edit(t.words[k]) })
+	return texts{words.lexicon, picked(words.at, t.at)}
+}
+
+// numbers returns a number for each cell that is the same for equal texts. It must not be written to.
+func (t texts) numbers() []int32 {
+	if t.isDistinct {
+		return t.at
+	}
+	t.idsOnce.Do(func() {
+		t.ids = internCells(len(t.words), func(k int) string { return t.words[k] }, false).at
+	})
+	return picked(t.ids, t.at)
+}
+
+func (t texts) pick(rows []int) any   { return texts{t.lexicon, picked(t.at, rows)} }
+func (t texts) slice(lo, hi int) any  { return texts{t.lexicon, t.at[lo:hi:hi]} }
+func (t texts) blank(mask []bool) any { return texts{t.lexicon, blanked(t.at, mask, 0)} }
+func (t texts) gather(rows []int) any { return texts{t.lexicon, gathered(t.at, rows, 0)} }
+
+func (t texts) stack(all []Column) any {
+	parts := mapped(all, func(c Column) texts { return c.data.(texts) })
+	if !slices.ContainsFunc(parts, func(part texts) bool { return part.lexicon != t.lexicon }) {
+		return texts{t.lexicon, slices.Concat(mapped(parts, func(part texts) []int32 { return part.at })...)}
+	}
+	var words []string
+	starts, cells := make([]int, len(parts)+1), 0
+	for i, part := range parts {
+		if len(part.words) > len(part.at)+1 {
+			parts[i] = part.compact()
+		}
+		words, cells = append(words, parts[i].words...), cells+len(part.at)
+		starts[i+1] = len(words)
+	}
+	merged := internCells(len(words), func(k int) string { return words[k] }, cells < 2*len(words))
+	at := make([]int32, 0, cells)
+	for i, part := range parts {
+		numbers := merged.at[starts[i]:starts[i+1]]
+		for _, k := range part.at {
+			at = append(at, numbers[k])
+		}
+	}
+	return texts{merged.lexicon, at}
+}
+
+func (t texts) interleave(cols []Column) any {
+	return intern(len(cols)*len(t.at), func(i int) string { return cols[i%len(cols)].Text(i / len(cols)) })
+}
+
+func (texts) unequal(c, d Column, from int) int {
+	for i := from; i < min(c.Len(), d.Len()); i++ {
+		if c.Missing(i) != d.Missing(i) || c.Text(i) != d.Text(i) {
+			return i
+		}
+	}
+	return -1
+}
