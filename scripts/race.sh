@@ -29,6 +29,15 @@ plots   margin          ms          matplotlib-fastest  2
 plots   paper           ms          matplotlib-plain    0
 plots   paper           ms          matplotlib-fastest  2'
 
+# The steps of a study.Table. Floats is only shown: pandas divides, and Fence also rounds to 15 digits.
+steps='read-csv read-json read-columns read-saved save-csv sort-number sort-text sort-date where-text where-number
+where-date filter filter-date join rows derive describe mean-10 mean-10000 mean-joined summarise-10 summarise-10000
+print histogram histogram-by cdf points line'
+for rows in 20k 200k; do
+  for step in $steps; do table+=$'\n'"pandas $step/$rows ms pandas 1"; done
+  table+=$'\n'"pandas floats/$rows ms pandas 0"
+done
+
 # Each race has two functions: one builds its programs, the other runs each once and prints "TASK ours|PEER FIGURE".
 
 build_lease() { scripts/needs.sh node simpy; go test -c -o "$work/lease" ./fencekit/lease; }
@@ -39,11 +48,20 @@ round_lease() {
   python simpy_fence.py 2000 | sed -nE 's/.* ([0-9.]+) us per trial$/trial simpy \1/p'
 }
 
-build_pandas() { scripts/needs.sh pandas; go test -c -o "$work/frame" ./fencekit/frame; }
+build_pandas() {
+  scripts/needs.sh pandas matplotlib
+  go test -c -o "$work/frame" ./fencekit/frame
+  go build -o "$work/table" ./test/bench/peers/tablerace
+  for rows in 20 200; do "$work/table" data "$work/${rows}k" ${rows}000; done
+}
 round_pandas() {
   bench frame 'BenchmarkSummarise$' -test.benchtime=10x |
     sed -nE 's/^BenchmarkSummarise\/([^ \t]+).*[ \t]([0-9.]+) best-ms.*/\1 ours \2/p'
   python pandas_groupby.py 5 | sed -nE 's/^(.*) best: ([0-9.]+) ms$/\1 pandas \2/p'
+  for rows in 20k 200k; do
+    run "$work/table" times "$work/$rows" | awk -v rows=$rows '$1 == "step" { print $2 "/" rows, "ours", $3 }'
+    python pandas_table.py "$work/$rows" | awk -v rows=$rows '$1 == "step" { print $2 "/" rows, "pandas", $3 }'
+  done
 }
 
 build_sim() {
@@ -103,7 +121,7 @@ judge() { # RACE... <FIGURES
       return figure[$2, who, 2]
     }
     BEGIN {
-      row = "%-15s %-12s %12s  %-18s %12s %7s %9s  %s\n"
+      row = "%-21s %-12s %12s  %-18s %12s %7s %9s  %s\n"
       printf row, "medians of 3", "unit", "Fence", "peer", "", "ratio", "at least", "holds"
     }
     FILENAME == "-" { if ($3 + 0 > 0) figure[$1, $2, ++count[$1, $2]] = $3 + 0; next }
@@ -114,10 +132,14 @@ judge() { # RACE... <FIGURES
       if (!ours || !theirs) next
       ratio = $3 ~ /\/s$/ ? ours / theirs : theirs / ours
       if (ratio < $5) slow = 1
+      if (split($2, parts, "/") == 2) { logs[parts[2]] += log(ratio); steps[parts[2]]++ }
       printf row, $2, $3, sprintf("%.1f", ours), $4, sprintf("%.1f", theirs), sprintf("%.1f", ratio),
         ($5 ? $5 : "-"), (!$5 ? "-" : ratio < $5 ? "no" : "yes")
     }
-    END { exit broken || !rows ? 2 : slow }' - <(echo "$table") || exit
+    END {
+      for (size in steps) printf "geometric mean at %s rows: %.1f\n", size, exp(logs[size] / steps[size])
+      exit broken || !rows ? 2 : slow
+    }' - <(echo "$table") || exit
 }
 
 if [[ ${1:-} == --judge ]]; then judge "${@:2}"; exit; fi
