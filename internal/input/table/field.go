@@ -12,7 +12,7 @@ import (
 // Field returns a text as a field of CSV. It is in quotes where a reader would split, trim or skip it otherwise. Where a spreadsheet
 // would run it as a formula, it is in quotes and has an apostrophe before it, which a [Reader] takes away again.
 func Field(text string, comma byte) string {
-	if isFormula(text) {
+	if needsGuard(text) {
 		return quote("'" + text)
 	}
 	if needsQuotes(text, comma) {
@@ -23,7 +23,7 @@ func Field(text string, comma byte) string {
 
 // LoneField is Field for a name, or for a cell that is alone in its row. There, another separator could be taken for ours.
 func LoneField(text string, comma byte) string {
-	if !isFormula(text) && strings.ContainsAny(text, separators) {
+	if !needsGuard(text) && strings.ContainsAny(text, separators) {
 		return quote(text)
 	}
 	return Field(text, comma)
@@ -49,9 +49,17 @@ func isFormula(text string) bool {
 	return err != nil
 }
 
+// needsGuard reports whether a text gets an apostrophe. Flags such as --lease=15s get none, so that scripts can use
+// them. Without brackets, quotes or a bar, they cannot make a spreadsheet call a function or a program.
+func needsGuard(text string) bool {
+	const ofFlags = "abcdefghijklmnopqrstuvwxyz0123456789-=. "
+	isFlags := strings.HasPrefix(text, "--") && strings.Contains(text, "=") && strings.Trim(text, ofFlags) == ""
+	return isFormula(text) && !isFlags
+}
+
 // NeedsGuardedHeader reports whether the text reads back equal only if [HeaderLine] is told of it.
 func NeedsGuardedHeader(text string, comma byte) bool {
-	return isFormula(text) && needsQuotes("'"+text, comma)
+	return needsGuard(text) && needsQuotes("'"+text, comma)
 }
 
 // HeaderLine returns the names with their line end. A cell such as "'=1,2" is ambiguous: its apostrophe is ours today, and
@@ -59,7 +67,7 @@ func NeedsGuardedHeader(text string, comma byte) bool {
 // all names are in quotes, and if all need them anyway, an empty line follows.
 func HeaderLine(names []string, comma byte, guarded bool) string {
 	fields := sliceutil.Map(names, func(name string) string {
-		if guarded && !isFormula(name) {
+		if guarded && !needsGuard(name) {
 			return quote(name)
 		}
 		return LoneField(name, comma)
