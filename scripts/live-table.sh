@@ -20,7 +20,8 @@ row() {
   local name=out/drills/$1 label=$2 service=$3
   shift 3
   echo "live-table: $label" >&2
-  out/fence-live drill --service "$service" --lease 3s --logs "$name" -o "$name.md" -- "$@" >"$name.txt" || [[ $? == 1 ]]
+  out/fence-live drill --service "$service" --lease 3s --strict=false --logs "$name" -o "$name.md" -- "$@" \
+    >"$name.txt" || [[ $? == 1 ]]
   awk -F ' *[|] *' -v label="$label" '
     # The columns of a drill: fault, outcome, takeover, margin, stale writes, tokens.
     $2 == "crash" { cell[$2] = $4 }

@@ -23,7 +23,7 @@ func TestEveryAlgorithmIsBriefOnATerminal(t *testing.T) {
 			name := f.Name + "/" + a.Name
 			out, code, lines := p.Shows(80, "run", name)
 			text := Unwrapped(out)
-			if lines > 23 || code > cli.ExitFound || !strings.HasPrefix(text, "In this run") ||
+			if lines > 23 || code == cli.ExitBadInput || !strings.HasPrefix(text, "In this run") ||
 				!strings.Contains(text, "fence explain "+name+" ") || !strings.Contains(text, "--all shows ") ||
 				strings.Contains(text, " more line") || strings.Contains(text, "ectors count") {
 				t.Errorf("%s: exit code %d and %d lines:\n%s", name, code, lines, out)

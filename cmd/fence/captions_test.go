@@ -35,7 +35,7 @@ func savedCaption(t *testing.T, line, form string) (caption, beforeCaveats strin
 	}
 	caption = Unwrapped(match[1])
 	// The caveats of advise are its risks, which follow its answer and are not printed as warnings.
-	beforeCaveats, _, _ = strings.Cut(caption, "With ReleaseOnCancel")
+	beforeCaveats, _, _ = strings.Cut(caption, "With your settings, if ReleaseOnCancel")
 	for _, warning := range warningStart.FindAllStringSubmatch(result.Errors, -1) {
 		beforeCaveats, _, _ = strings.Cut(beforeCaveats, warning[1])
 	}

@@ -122,7 +122,7 @@ func saveQuietly(t *testing.T, line, form string, warnings ...string) string {
 	a := &cli.App{Ctx: t.Context(), Args: args, Stdin: strings.NewReader(""), Stdout: &out, Stderr: &out,
 		MaxTrials: 50}
 	a.Warn(warnings...)
-	if code := a.Run(rootcmd.NewRoot); code > 1 {
+	if code := a.Run(rootcmd.NewRoot); code == cli.ExitBadInput {
 		t.Fatalf("fence %s: exit code %d: %s", strings.Join(args, " "), code, &out)
 	}
 	return savedProse(t, name, form)
@@ -187,7 +187,7 @@ var knownCaveats = []struct{ line, phrase string }{
 	{"grid --vary margin=1s,6s,7s,8s --vary clients=2,3", "every check aborts"},
 	{heatOfDestroyedWork + " --end cut", "horizon are not counted"},
 	{"advise --lease 10s --deadline 9s --retry 2s --pauses data/drawn-pauses.csv", "cut off, two replicas can lead"},
-	{"advise --preset patroni --outages 60s", "on zookeeper, two replicas can lead"},
+	{"advise --preset patroni --lease 134s --deadline 62s --outages 60s", "on zookeeper, two replicas can lead"},
 	{leadOfKubernetes + "--set lease=10s --set deadline=9s", "two replicas can lead"},
 	{"run locks/kubernetes --set lease=10s --set deadline=9s", "two replicas can lead"},
 	{partitionedEtcd, "of runs violated the rule"},

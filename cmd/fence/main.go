@@ -13,7 +13,7 @@
 //	0    success
 //	1    a claim failed, or an audit found a violation
 //	2    bad input
-//	3    the verdict is Unknown, and --strict was given
+//	3    the verdict is Unknown, unless --strict=false was given
 //	130  interrupted
 package main
 

@@ -125,7 +125,7 @@ func TestExamplesRun(t *testing.T) {
 			if c.Name() == "lab" {
 				args = append(args, "-h") // it would become Jupyter
 			}
-			if r := Fence(args...); r.Code > cli.ExitFound {
+			if r := Fence(args...); r.Code == cli.ExitBadInput {
 				t.Errorf("%s: got %d: %s", line, r.Code, r.Errors)
 			}
 		}

@@ -288,7 +288,7 @@ func TestReportsAreRecognisedWhateverTheySay(t *testing.T) {
 			t.Fatal(err)
 		}
 		WriteFile(t, "logs/lb-1.log", log)
-		MustRun(t, Words(args)...)
+		Answered(t, Words(args)...)
 		name := args[strings.LastIndex(args, " ")+1:]
 		report := ReadFile(t, name)
 		last := strings.LastIndex(strings.TrimSpace(report), "\n")
@@ -298,7 +298,7 @@ func TestReportsAreRecognisedWhateverTheySay(t *testing.T) {
 			if r := Fence("audit", "logs"); !strings.Contains(r.Out+r.Errors, "skipped as Fence's own output") {
 				t.Errorf("fence %s: the report was not skipped:\n%s%s", args, r.Out, r.Errors)
 			}
-			if r := Fence("audit", "logs", "-o", "logs/"+name); (r.Code == 0) != mayReplace {
+			if r := Fence("audit", "logs", "-o", "logs/"+name); (r.Code != cli.ExitBadInput) != mayReplace {
 				t.Errorf("fence %s: replacing %.20q gives exit code %d\n%s", args, text, r.Code, r.Errors)
 			}
 		}

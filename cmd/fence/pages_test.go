@@ -75,10 +75,14 @@ func (p *manualPage) checkQuote(t *testing.T, head, quoted, got string) {
 func joinContinued(lines string) string { return strings.ReplaceAll(lines, "\\\n", " ") }
 
 // showsViolation matches the commands, other than audits, with which the manual shows something going wrong.
-var showsViolation = regexp.MustCompile(`no-tie-break|guide/ann\.yaml|^run locks/(kubernetes|etcd-stale|plain --set)`)
+var showsViolation = regexp.MustCompile(`no-tie-break|guide/ann\.yaml|^run locks/(kubernetes|etcd-stale|plain --set)|` +
+	`^advise --preset shedlock --lease 1m --section 10m`)
 
 // auditsCleanLog matches the manual's audits of logs that have no violation.
-var auditsCleanLog = regexp.MustCompile(`audits\.md --timeline 2|k8s-etcd-long|data/losses/`)
+var auditsCleanLog = regexp.MustCompile(`k8s-etcd-long|data/losses/`)
+
+// auditsPartialLog matches those of logs that cannot rule one out, such as the log of a single host.
+var auditsPartialLog = regexp.MustCompile(`^audit (\S+ --timeline 2|\S+/(cp-a|billing-1|lb-1)\.log)$`)
 
 // manualExitCode returns the exit code that a command of the manual must have.
 func manualExitCode(args []string) int {
@@ -86,6 +90,8 @@ func manualExitCode(args []string) int {
 	switch {
 	case slices.Contains(args, "-h"):
 		return cli.ExitFine
+	case auditsPartialLog.MatchString(line):
+		return cli.ExitUnknown
 	case showsViolation.MatchString(line), args[0] == "audit" && !auditsCleanLog.MatchString(line):
 		return cli.ExitFound
 	}

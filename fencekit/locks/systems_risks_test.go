@@ -52,6 +52,24 @@ func deployments(system string) []deployment {
 	return all
 }
 
+// pasted returns the deployment of a user who has also given the servers what the proposed settings name.
+func (d deployment) pasted(l *renewal.Lease) deployment {
+	text := strings.Join(l.Settings(), "\n")
+	limit := capturedDuration(text, `(?:maxSessionTimeout|group.consumer.session.timeout.ms)=(\d+)`, "ms")
+	if limit == 0 || d.risk != "on-zookeeper" && d.risk != "consumer-protocol" {
+		return d
+	}
+	return deployment{d.risk, func(l renewal.Lease) renewal.Lease {
+		l = d.runs(l)
+		l.Lasts = limit
+		return l
+	}}
+}
+
+func afterPasting(system string, l *renewal.Lease) []deployment {
+	return sliceutil.Map(deployments(system), func(d deployment) deployment { return d.pasted(l) })
+}
+
 // hasTwoLeaders reports whether two clients hold the lock at once in any of several runs in which the holder is cut
 // off. A job of 0 stands for a leader, whose work has no end.
 func hasTwoLeaders(t *testing.T, system string, l renewal.Lease, job time.Duration) bool {
@@ -107,6 +125,9 @@ func TestTwoLeadersAgreesWithAPartitionAtTheDefaults(t *testing.T) {
 			s := frame.Must(p.Survive(renewal.Fault{Outage: outage}))
 			for i, l := range []*renewal.Lease{&p.Lease, s.Proposed} {
 				for _, d := range deployments(p.Name) {
+					if i == 1 {
+						d = d.pasted(l)
+					}
 					advice, runs := d.warns(lockspec.Of(s).Rows[i]), hasTwoLeaders(t, p.Name, d.runs(*l), 0)
 					if advice != runs {
 						t.Errorf("%s %s, %s: two leaders in the advice: %v, in runs: %v",
@@ -165,9 +186,9 @@ func TestAdviceIsNeverMoreHopefulThanAPartition(t *testing.T) {
 			for range draws {
 				l, job := drawSettings(rng, p)
 				s := frame.Must(l.Survive(renewal.Fault{Outage: time.Duration(1+rng.IntN(90)) * time.Second}))
-				overlaps += checkRow(t, p.Name, l, job, lockspec.Of(s).Rows[0])
+				overlaps += checkRow(t, p.Name, deployments(p.Name), l, job, lockspec.Of(s).Rows[0])
 				if s.Proposed != nil {
-					checkRow(t, p.Name, *s.Proposed, job, lockspec.Of(s).Rows[1])
+					checkRow(t, p.Name, afterPasting(p.Name, s.Proposed), *s.Proposed, job, lockspec.Of(s).Rows[1])
 					checkProposal(t, s)
 				}
 			}
@@ -221,10 +242,11 @@ func TestTwoLeadersAgreesWithAPause(t *testing.T) {
 				pause := time.Second + time.Duration(rng.Int64N(int64(2*l.Lasts))).Truncate(time.Second)
 				s := frame.Must(l.Survive(renewal.Fault{Pause: pause}))
 				rows := lockspec.Of(s).Rows
-				if checkPause(t, p.Name, l, job, pause, rows[0]) {
+				if checkPause(t, p.Name, deployments(p.Name), l, job, pause, rows[0]) {
 					marked++
 				}
-				if s.Proposed != nil && checkPause(t, p.Name, *s.Proposed, job, pause, rows[1]) {
+				if s.Proposed != nil &&
+					checkPause(t, p.Name, afterPasting(p.Name, s.Proposed), *s.Proposed, job, pause, rows[1]) {
 					t.Errorf("a pause of %v outlasts the proposal %s", pause, s.Proposed.Phrase())
 				}
 			}
@@ -236,8 +258,9 @@ func TestTwoLeadersAgreesWithAPause(t *testing.T) {
 }
 
 // checkPause compares the risks of a row with runs in both directions, and reports whether the pause is among them.
-func checkPause(t *testing.T, system string, l renewal.Lease, job, pause time.Duration, risks lockspec.Risks) bool {
-	for _, d := range deployments(system) {
+func checkPause(t *testing.T, system string, all []deployment, l renewal.Lease, job, pause time.Duration,
+	risks lockspec.Risks) bool {
+	for _, d := range all {
 		if !d.warnsOfPause(risks) && pauseOverlaps(t, system, d.runs(l), job, pause) {
 			t.Errorf("%s, %s: a pause of %v gives two leaders, but the risks are %q", d.risk, l.Phrase(), pause,
 				risks.Names())
@@ -253,8 +276,9 @@ func checkPause(t *testing.T, system string, l renewal.Lease, job, pause time.Du
 }
 
 // checkRow returns the number of deployments in which the settings have two leaders.
-func checkRow(t *testing.T, system string, l renewal.Lease, job time.Duration, risks lockspec.Risks) (overlaps int) {
-	for _, d := range deployments(system) {
+func checkRow(t *testing.T, system string, all []deployment, l renewal.Lease, job time.Duration,
+	risks lockspec.Risks) (overlaps int) {
+	for _, d := range all {
 		if !hasTwoLeaders(t, system, d.runs(l), job) {
 			continue
 		}

@@ -17,7 +17,7 @@ import (
 func (a *Advice) Answer() []string {
 	all := a.withoutFolders(slices.Concat([]string{a.verdict()}, a.Doubts, a.summaries()))
 	if now := a.Options[0]; now.StepDowns.Estimate > 0 {
-		all = append(all, aboutStepDowns(now))
+		all = append(all, a.aboutStepDowns(now))
 	}
 	return append(all, lockspec.Of(a).Omitted)
 }
@@ -87,7 +87,7 @@ func (a *Advice) verdictOnCounted() string {
 		Yearly(lost.Low), Yearly(lost.High))
 }
 
-func aboutStepDowns(o Option) string {
+func (a *Advice) aboutStepDowns(o Option) string {
 	about, without := "about", "for an unbounded time"
 	if Yearly(o.Least) != Yearly(o.Lost.Estimate) {
 		about = "up to"
@@ -95,9 +95,13 @@ func aboutStepDowns(o Option) string {
 	if !math.IsNaN(o.Without) {
 		without = fmt.Sprintf("for %s %s a year", about, ratetext.Years(o.Without/Year.Seconds()))
 	}
-	return fmt.Sprintf("The leader steps down %s %s. The 95 %% confidence interval is %s to %s times a year. "+
+	event := "The leader steps down"
+	if a.Lease.suspends() {
+		event = "The holder is suspended"
+	}
+	return fmt.Sprintf("%s %s %s. The 95 %% confidence interval is %s to %s times a year. "+
 		"These step-downs leave no leader %s. A fence does not help with step-downs.",
-		about, ratetext.Often(o.StepDowns.Estimate), Yearly(o.StepDowns.Low), Yearly(o.StepDowns.High), without)
+		event, about, ratetext.Often(o.StepDowns.Estimate), Yearly(o.StepDowns.Low), Yearly(o.StepDowns.High), without)
 }
 
 // notCounted returns a sentence that lists the faults which the figures leave out.
@@ -201,13 +205,14 @@ func (a *Advice) Proposal() (text, price string) {
 		text += " meet the target. " + figure
 	case !same && a.Lease.reserve() > 0:
 		text += " meet the target, and leave room for work that takes twice as long. " + figure
-	case a.Lease.keepsDeadline():
+	case a.Lease.inWorstCase().keepsDeadline():
 		text += " are the shortest that meet the target without shortening your deadline or retry period. " + figure
 	default:
 		text += " have the shortest timeouts that meet the target. " + figure
 	}
 	price = a.Proposed.price(&a.Lease, then.Leaderless, a.Options[0].Leaderless)
-	return textutil.Paragraph(text, a.Proposed.extension()), textutil.Paragraph(a.Proposed.destination(), price)
+	return textutil.Paragraph(text, a.Proposed.extension()),
+		textutil.Paragraph(a.Proposed.destination(), price, a.ifRuledOut)
 }
 
 // extension says who must renew a lease whose library does not do so by default.

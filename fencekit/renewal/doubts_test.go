@@ -157,7 +157,7 @@ func TestDoubtsAreRaisedOnlyWhereTheyMatter(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			q := Question{Lease: preset(t, "kubernetes"), WriteEvery: time.Second, Target: 2,
+			q := Question{Lease: exactly(t, "kubernetes"), WriteEvery: time.Second, Target: 2,
 				Stops: []recordings.Stops{s}}
 			a, err := q.answer(500)
 			if err != nil {

@@ -47,5 +47,5 @@ func ExampleLease_Survive() {
 	fmt.Println(s.Proposed.Phrase())
 	// Output:
 	// false
-	// lease 50 s, deadline 47 s, retry 2 s, 3 replicas
+	// lease 99 s, deadline 48 s, retry 2 s, 3 replicas
 }

@@ -219,3 +219,14 @@ func TestSpan(t *testing.T) {
 		}
 	}
 }
+
+// exactly returns a preset for the modelled client alone.
+func exactly(t *testing.T, name string) Lease {
+	l := preset(t, name)
+	for _, v := range l.rules().variants {
+		if err := l.RuleOut(v.option()); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return l
+}

@@ -34,21 +34,20 @@ func TestRisksOfOneFault(t *testing.T) {
 		survives bool
 		rows     []string
 	}{
-		{"kubernetes", defaults, Fault{Outage: 45 * second}, false,
-			[]string{release, release + " may-lose:old-client-go"}},
+		{"kubernetes", defaults, Fault{Outage: 45 * second}, false, []string{release, ""}},
+		{"kubernetes", timed(99, 47, 2), Fault{Outage: 45 * second}, true, []string{"may-lose:old-client-go"}},
 		{"kubernetes", timed(23, 10, 2), Fault{}, true, []string{""}},
 		{"kubernetes", timed(22, 10, 2), Fault{}, true, []string{release}},
-		{"kubernetes", timed(12, 10, 2), Fault{}, true, []string{"unsafe:cut-off", release}},
+		{"kubernetes", timed(12, 10, 2), Fault{}, true, []string{"unsafe:cut-off", ""}},
 		{"patroni", timed(134, 62, 10), Fault{}, true, []string{"may-overlap:on-zookeeper may-lose:fatal-errors"}},
 		{"patroni", timed(60, 10, 10), Fault{}, true, []string{"may-lose:on-zookeeper may-lose:fatal-errors"}},
 		{"patroni", timed(30, 30, 10), Fault{Outage: 12 * second, OutageKind: "hold"}, true,
-			[]string{"unsafe:old-patroni changed:not-as-given", "may-overlap:on-zookeeper"}},
+			[]string{"unsafe:old-patroni changed:not-as-given", ""}},
 		{"patroni", timed(30, 1, 10), Fault{Pause: 2 * second}, false,
 			[]string{"changed:not-as-given may-lose:old-patroni", ""}},
 		{"etcd", timed(10, 0, 7), Fault{Pause: 4 * second}, false,
 			[]string{cutOff + " needs-fence:pause may-lose:other-client", cutOff + " may-lose:other-client"}},
-		{"kafka", defaults, Fault{Outage: time.Minute}, false,
-			[]string{cutOff, cutOff + " may-lose:consumer-protocol"}},
+		{"kafka", defaults, Fault{Outage: time.Minute}, false, []string{cutOff, cutOff}},
 		{"kafka", job(time.Minute), Fault{}, true, []string{cutOff + " may-lose:whole-poll"}},
 		{"dynamodb", job(19 * second), Fault{}, true, []string{kept}},
 		{"dynamodb", job(20 * second), Fault{}, true, []string{cutOff}},
@@ -59,17 +58,17 @@ func TestRisksOfOneFault(t *testing.T) {
 		{"redlock", timed(1, 0, 0), Fault{Pause: 2 * second}, false,
 			[]string{"needs-fence:pause may-overlap:lost-keys may-lose:example-job"}},
 		// A pause can begin one retry period after a renewal. A shorter one only misses the deadline.
-		{"kubernetes", timed(23, 10, 2), Fault{Pause: 21 * second}, false, []string{"needs-fence:pause", release}},
-		{"kubernetes", timed(23, 10, 2), Fault{Pause: 20 * second}, false, []string{"", release}},
+		{"kubernetes", timed(23, 10, 2), Fault{Pause: 21 * second}, false, []string{"needs-fence:pause", ""}},
+		{"kubernetes", timed(23, 10, 2), Fault{Pause: 20 * second}, false, []string{"", ""}},
 		{"zookeeper", defaults, Fault{Pause: time.Minute}, false, []string{"needs-fence:pause may-overlap:error-policy",
 			"may-overlap:outside-limit may-overlap:error-policy"}},
 		// A shorter lease must not need a fence if the current one does not.
 		{"redisson", job(25 * second), Fault{Pause: 15 * second}, true, []string{kept + lostKeys, kept + lostKeys}},
 		{"dynamodb", func(l *Lease) { l.Lasts, l.Section = 122*second, 120*second }, Fault{}, true, []string{kept}},
 		// ZooKeeper cuts the ttl to 40 s, and the pause can begin 10 s after a renewal.
-		{"patroni", timed(100, 10, 10), Fault{Pause: 45 * second}, false, []string{onZooKeeper, onZooKeeper}},
-		{"patroni", timed(100, 10, 10), Fault{Pause: 29 * second}, false, []string{"", onZooKeeper}},
-		{"patroni", timed(100, 10, 10), Fault{Pause: 30 * second}, false, []string{onZooKeeper, onZooKeeper}},
+		{"patroni", timed(100, 10, 10), Fault{Pause: 45 * second}, false, []string{onZooKeeper, ""}},
+		{"patroni", timed(100, 10, 10), Fault{Pause: 29 * second}, false, []string{"", ""}},
+		{"patroni", timed(100, 10, 10), Fault{Pause: 30 * second}, false, []string{onZooKeeper, ""}},
 		// Only newer versions raise the ttl to 20 s. If the pause outlasts that too, one fence covers both.
 		{"patroni", timed(19, 8, 2), Fault{Pause: 16 * second}, false,
 			[]string{"changed:not-as-given may-lose:watchdog", ""}},
@@ -98,7 +97,8 @@ func TestRemediesAreComplete(t *testing.T) {
 		part   string
 		want   bool
 	}{
-		{"kubernetes", timed(30, 10, 2), 5 * second, "19 s with a deadline of at most 8 s", true},
+		{"kubernetes", timed(15, 10, 2), 5 * second, "use a lease of 23 s", true},
+		{"kubernetes", timed(15, 10, 2), 45 * second, "use a lease of", false},
 		{"kafka", timed(45, 0, 3), 53 * second, "consumer.session.timeout.ms=60000", true},
 		{"kafka", timed(45, 0, 3), 53 * second, "consumer.max.session", false},
 		{"kafka", timed(45, 0, 3), 54 * second, "consumer.max.session.timeout.ms=61000", true},
@@ -107,7 +107,7 @@ func TestRemediesAreComplete(t *testing.T) {
 	} {
 		l := preset(t, c.system)
 		c.change(&l)
-		text := strings.Join(frame.Must(l.Survive(Fault{Outage: c.outage})).Warnings, "\n")
+		text := frame.Must(l.Survive(Fault{Outage: c.outage})).String()
 		if strings.Contains(text, c.part) != c.want {
 			t.Errorf("%s, outage of %v: want %q to be present: %v, got\n%s", c.system, c.outage, c.part, c.want, text)
 		}

@@ -24,12 +24,12 @@ func TestSurvive(t *testing.T) {
 		lease, second time.Duration // as proposed; second is the deadline or the limit on a batch
 	}{
 		{"kubernetes", defaults, Fault{Outage: 7 * s}, true, 0, 0},
-		{"kubernetes", defaults, Fault{Outage: 8 * s}, false, 15 * s, 11 * s},
+		{"kubernetes", defaults, Fault{Outage: 8 * s}, false, 25 * s, 11 * s},
 		{"kubernetes", defaults, Fault{Outage: 9 * s, OutageKind: "hold"}, true, 0, 0},
-		{"kubernetes", defaults, Fault{Pause: 13 * s}, false, 17 * s, 14 * s},
-		{"kubernetes", defaults, Fault{Pause: 60 * s, Outage: 45 * s}, false, 64 * s, 61 * s},
+		{"kubernetes", defaults, Fault{Pause: 13 * s}, false, 31 * s, 14 * s},
+		{"kubernetes", defaults, Fault{Pause: 60 * s, Outage: 45 * s}, false, 125 * s, 61 * s},
 		{"kubernetes", releases, Fault{Outage: s}, true, 23 * s, 10 * s},
-		{"kubernetes", releases, Fault{Outage: 45 * s}, false, 97 * s, 47 * s},
+		{"kubernetes", releases, Fault{Outage: 45 * s}, false, 99 * s, 48 * s},
 		{"openshift", defaults, Fault{Outage: 45 * s}, true, 241 * s, 107 * s},
 		{"patroni", func(l *Lease) { l.Deadline = 40 * s }, Fault{Outage: 45 * s}, false, 106 * s, 48 * s},
 		{"zookeeper", defaults, Fault{Outage: 35 * s, OutageKind: "failover"}, true, 0, 0},
@@ -70,7 +70,7 @@ func TestSurvivalAssumptions(t *testing.T) {
 		want   bool
 	}{
 		{"kubernetes", Fault{Outage: 7 * second}, false},
-		{"kubernetes", Fault{Outage: 45 * second}, true}, // the proposal
+		{"kubernetes", Fault{Outage: 45 * second}, false}, // the proposal holds in every variant
 		{"kubernetes", Fault{Outage: 45 * second, OutageKind: "hold"}, false},
 		{"redlock", Fault{Outage: second}, true},
 		{"redlock", Fault{Pause: second}, false},

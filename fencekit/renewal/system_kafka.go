@@ -1,9 +1,11 @@
 package renewal
 
 import (
+	"strings"
 	"time"
 
 	"fence/internal/lockspec"
+	"fence/internal/sliceutil"
 )
 
 // kafka follows HeartbeatThread in AbstractCoordinator.java, which never stops a consumer that is cut off.
@@ -73,18 +75,27 @@ func kafkaLimit(l *Lease) outsideLimit {
 // consumerProtocol has the defaults of GroupCoordinatorConfig.java.
 func consumerProtocol() variant {
 	const session, maxSession, heartbeat = 45 * second, 60 * second, 5 * second
+	needed := func(l *Lease) time.Duration { return l.Lasts + max(0, heartbeat-l.Retry) }
+	onBrokers := func(l *Lease) []string {
+		settings := []string{"group.consumer.session.timeout.ms=" + inMillis(needed(l))}
+		if needed(l) > maxSession {
+			settings = append(settings, "group.consumer.max.session.timeout.ms="+inMillis(needed(l)))
+		}
+		return settings
+	}
 	return variant{
 		name: "consumer-protocol", when: "with group.protocol=consumer", mark: "new protocol",
 		change: func(s *system) {
 			s.grant = func(l *Lease, _ *lines) { l.Lasts, l.Retry = session, heartbeat }
 		},
 		remedy: func(l *Lease) string {
-			needed := l.Lasts + max(0, heartbeat-l.Retry)
-			text := "There, brokers need group.consumer.session.timeout.ms=" + inMillis(needed)
-			if needed > maxSession {
-				text += " and group.consumer.max.session.timeout.ms=" + inMillis(needed)
+			return "There, brokers need " + strings.Join(onBrokers(l), " and ") + " instead."
+		},
+		paste: func(l *Lease) []string {
+			if needed(l) <= session {
+				return nil
 			}
-			return text + " instead."
+			return sliceutil.Map(onBrokers(l), func(s string) string { return "# consumer protocol's brokers: " + s })
 		},
 		requires: "the group uses the classic protocol",
 		detail: "With group.protocol=consumer, the brokers set a session of 45 s and a heartbeat of 5 s. " +

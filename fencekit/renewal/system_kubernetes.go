@@ -31,7 +31,7 @@ func kubernetes() *system {
 			Remedy: "There, create the lock with NewFromKubeconfig, which sets a request timeout."}}}
 	s.variants = append(s.variants, variant{
 		name: "release-on-cancel", mark: "ReleaseOnCancel",
-		when:   "with ReleaseOnCancel, or in kube-scheduler", // makeLeaderElectionConfig always sets it
+		when:   "if ReleaseOnCancel is on, as in kube-scheduler", // makeLeaderElectionConfig always sets it
 		change: func(s *system) { releaseOnCancel(&s.behavior) },
 		detail: "With ReleaseOnCancel, a leader that is cut off works on while it tries to release the lease, for up " +
 			"to one more deadline. A request timeout, as in kube-scheduler, can halve that wait. " +

@@ -31,6 +31,7 @@ type system struct {
 
 	needs      func(*Lease) outsideLimit
 	variants   []variant
+	ruledOut   []string // the options that have removed variants
 	hazards    []hazard
 	redelivers bool   // a job runs again if its release fails
 	keptIf     string // what any lease needs to survive an outage

@@ -48,10 +48,21 @@ func (l *Lease) reserve() time.Duration {
 // propose finds the shortest settings whose upper limit of losses is within the target. Where the recordings cannot show that for any,
 // it finds the shortest that survive all that they have. It returns nil where no settings will do.
 func (a *Advice) propose() *trial {
-	today, canShow := a.given.uncut(), a.canShow()
+	today := a.given.uncut()
 	if a.outages.records != nil {
 		today.tolerateErrors()
 	}
+	l := today.searchWorstCase(a.searchFrom)
+	if l == nil {
+		return nil
+	}
+	a.ifRuledOut = today.ifRuledOut(l, a.searchFrom)
+	return a.try(l, a.samples)
+}
+
+// searchFrom is the search of propose, for the system that today has.
+func (a *Advice) searchFrom(today *Lease) *Lease {
+	canShow := a.canShow()
 	meetsWith := func(samples int) func(*Lease) bool {
 		return func(l *Lease) bool {
 			if today.keepsDeadline() && l.Deadline < today.Deadline {
@@ -73,11 +84,7 @@ func (a *Advice) propose() *trial {
 	if !a.mayShorten() {
 		from = today.Lasts
 	}
-	l := today.shortest(from, meetsWith(min(few, a.samples)), meetsWith(a.samples))
-	if l == nil {
-		return nil
-	}
-	return a.try(l, a.samples)
+	return today.shortest(from, meetsWith(min(few, a.samples)), meetsWith(a.samples))
 }
 
 // keepsDeadline reports whether a proposal must not shorten the deadline. If the wait for a release allows two leaders,

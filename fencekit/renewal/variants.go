@@ -3,9 +3,12 @@ package renewal
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"fence/internal/lockspec"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+	"fence/internal/usererr"
 )
 
 // A variant is another version or deployment of a system, which the user may have without knowing that it matters.
@@ -19,8 +22,75 @@ type variant struct {
 	asGiven bool
 	// remedy returns a sentence on what makes the variant behave like the modelled system. If it is nil, the remedy
 	// is longer timeouts.
-	remedy           func(*Lease) string
+	remedy func(*Lease) string
+	// paste returns that remedy as comments to add to the settings, or nil if the lease does not need it.
+	paste            func(*Lease) []string
 	requires, detail string // see lockspec.Risk
+}
+
+// option returns the client option that rules the variant out.
+func (v variant) option() string { return "no-" + strings.TrimPrefix(v.name, "on-") }
+
+// RuleOut declares that the system is not one of its known variants, so that proposals and risks leave that variant
+// out. The options are "no-release-on-cancel" and "no-old-client-go" for client-go, "no-old-patroni" and
+// "no-zookeeper" for Patroni, and "no-consumer-protocol" for Kafka.
+func (l *Lease) RuleOut(option string) error {
+	options := sliceutil.Map(l.rules().variants, variant.option)
+	i := slices.Index(options, option)
+	switch {
+	case len(options) == 0:
+		return usererr.Op("renewal").Errorf("client-option = %q: this system has no variant left to rule out", option)
+	case i < 0:
+		return usererr.Op("renewal").Errorf("client-option = %q: must be %s to rule out a variant of this system",
+			option, textutil.Join(options, "or"))
+	}
+	l.system = l.without(l.rules().variants[i]).system
+	return nil
+}
+
+// without returns the settings for a system that is known not to be a variant.
+func (l *Lease) without(v variant) *Lease {
+	other, changed := *l, *l.rules()
+	changed.variants = sliceutil.Where(changed.variants, func(w variant) bool { return w.name != v.name })
+	changed.ruledOut = append(slices.Clone(changed.ruledOut), v.option())
+	other.system = &changed
+	return &other
+}
+
+// needsLongerTimeouts reports whether sound settings of the modelled system can fail in the variant, and longer ones
+// prevent that. Sound settings need no correction, so they hold in a variant that uses them as given.
+func (v variant) needsLongerTimeouts() bool { return v.remedy == nil && !v.asGiven }
+
+// inWorstCase returns the settings for a system that is every variant which needs longer timeouts.
+func (l *Lease) inWorstCase() *Lease {
+	return l.in(sliceutil.Where(l.rules().variants, variant.needsLongerTimeouts)...)
+}
+
+// searchWorstCase returns the settings that a search finds for the worst case, as settings of l's own system, or nil.
+func (l *Lease) searchWorstCase(search func(*Lease) *Lease) *Lease {
+	found := search(l.inWorstCase())
+	if found != nil {
+		found.system = l.system
+	}
+	return found
+}
+
+// ifRuledOut returns a sentence on the client option that would shorten a proposal most, or "" if none would.
+func (l *Lease) ifRuledOut(proposed *Lease, search func(*Lease) *Lease) (text string) {
+	if proposed == nil {
+		return ""
+	}
+	shortest := proposed.Lasts
+	for _, v := range l.rules().variants {
+		if !v.needsLongerTimeouts() {
+			continue
+		}
+		if other := l.without(v).searchWorstCase(search); other != nil && other.Lasts < shortest {
+			shortest = other.Lasts
+			text = "If --client-option " + v.option() + " applies, a lease of " + Seconds(shortest) + " is enough."
+		}
+	}
+	return text
 }
 
 // in returns the settings for a system that is all the variants at once.
@@ -40,7 +110,7 @@ func (l *Lease) variantRisks(g *Lease, c concern) (all []risk) {
 		return other.overlaps() && !g.overlaps()
 	}
 	for _, v := range l.rules().variants {
-		r := risk{Risk: lockspec.Risk{Name: v.name, Severity: lockspec.MayLose, Detail: v.detail}}
+		r := risk{Risk: lockspec.Risk{Name: v.name, Severity: lockspec.MayLose, Detail: v.detail}, isOfVariant: true}
 		other, _ := l.in(v).granted()
 		harm := c.harm(g, &other)
 		if harm != "" {
@@ -59,7 +129,7 @@ func (l *Lease) variantRisks(g *Lease, c concern) (all []risk) {
 			r.Severity, r.headline = lockspec.Unsafe, "Unsafe: "+v.when+", "+allowsTwo+"."
 		}
 		if v.remedy != nil {
-			r.Remedy = v.remedy(g)
+			r.Remedy, r.isPasted = v.remedy(g), g.canPaste() && v.paste(g) != nil
 			all = append(all, r)
 			continue
 		}

@@ -16,7 +16,7 @@ import (
 // Kubernetes, one of a minute and one of a second.
 func roughAdvice(t *testing.T, system string, q Question) *Advice {
 	t.Helper()
-	q.Lease, q.WriteEvery, q.WriteTakes = preset(t, system), second, 40*time.Millisecond
+	q.Lease, q.WriteEvery, q.WriteTakes = exactly(t, system), second, 40*time.Millisecond
 	a, err := q.answer(200)
 	if err != nil {
 		t.Fatal(err)

@@ -51,6 +51,11 @@ func (all Risks) Sorted() Risks {
 	return slices.SortedStableFunc(slices.Values(all), bySeverity)
 }
 
+// IsUnsafe reports whether a risk has the severity Unsafe.
+func (all Risks) IsUnsafe() bool {
+	return slices.ContainsFunc(all, func(r Risk) bool { return r.Severity == Unsafe })
+}
+
 // TwoLeaders returns the value of the column "two_leaders".
 func (all Risks) TwoLeaders() bool {
 	return slices.ContainsFunc(all, func(r Risk) bool { return r.Severity == Unsafe || r.Severity == NeedsFence })
@@ -92,7 +97,8 @@ type Assessment struct {
 
 	Promises [][]string // what the current settings promise, as rows of a table
 
-	ApplyWith string // [Behavior.ApplyWith], if there is a proposal to paste
+	ApplyWith  string // [Behavior.ApplyWith], if there is a proposal to paste
+	IfRuledOut string // a sentence on the client option that would shorten the proposal, or ""
 
 	MissesDeadline bool // a recorded pause loses the current lease if it begins during a renewal request
 	Corrected      bool // the system does not use the current settings as they are

@@ -44,10 +44,10 @@ func AddMarks(t *document.Table, rows []lockspec.Risks) {
 
 // briefRisks returns the risks that a brief screen states, and the sentence that says what --all adds. It leaves out
 // the unlisted risks, which belong only to rows that its table lacks.
-func briefRisks(stated, unlisted lockspec.Risks, more ...string) (document.Prose, string) {
+func briefRisks(stated, unlisted lockspec.Risks, most int, more ...string) (document.Prose, string) {
 	risks := without(stated, unlisted)
 	ofTwoLeaders := sliceutil.Count(risks, func(r lockspec.Risk) bool { return r.Severity <= lockspec.MayOverlap })
-	shown := min(len(risks), max(ofTwoLeaders, mostBriefRisks))
+	shown := min(len(risks), max(ofTwoLeaders, most))
 	if hidden := len(stated) - shown; hidden > 0 {
 		more = slices.Insert(more, 0, frame.Counted(hidden, "more risk"))
 	}
@@ -84,5 +84,5 @@ func settingLines(proposed *renewal.Lease, a *lockspec.Assessment) document.Pros
 	code := sliceutil.Map(proposed.Settings(), func(line string) document.Line {
 		return document.Line{Prefix: document.Styled("  ", 0), Text: document.Styled(line, display.Bold)}
 	})
-	return slices.Concat(code, document.Sentences(a.ApplyWith))
+	return slices.Concat(code, document.Sentences(a.ApplyWith), document.Sentences(a.IfRuledOut))
 }

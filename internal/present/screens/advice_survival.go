@@ -52,7 +52,7 @@ func survivalCells(f frame.Frame) [][]string {
 // Survival says whether a lease survives one fault, and which settings do. f is the frame of s.
 func Survival(s *renewal.Survival, f frame.Frame, command string) *document.Brief {
 	assessment := lockspec.Of(s)
-	risks, more := briefRisks(assessment.Stated, nil, "details")
+	risks, more := briefRisks(assessment.Stated, nil, mostBriefRisks, "details")
 	b := &document.Brief{Answer: s.Answer, Detail: s.Proposal, More: more, Command: command,
 		Ran: assessment.Settings + "; " + trace.Program}
 	listing := &document.Listing{Columns: []document.Column{{Head: "option", Left: true}}}

@@ -97,8 +97,9 @@ func (d *drillCommand) addFlags(cmd *cobra.Command) {
 	f.StringVar(&d.URL, "service-address", "", "use the running server at this `URL`, which is never restarted")
 	f.BoolVar(&d.anywhere, "i-know", false, "allow an address that is not loopback")
 	f.DurationVar(&d.Patience, "patience", 30*time.Second, "how long the program may take to start and get a free lock")
-	f.BoolVar(&d.strict, "strict", false,
-		"exit with code 3 if a run of partition, reset or late-grant was not tested or had no takeover")
+	f.BoolVar(&d.strict, "strict", true,
+		"exit with code 3 if a run of partition, reset or late-grant was not tested or had no takeover; "+
+			"with --strict=false, one tested run is enough")
 	f.StringVar(&d.logs, "logs", "", "keep the log of each run in this `folder`, for fence audit")
 	f.StringVarP(&d.format, "format", "f", "",
 		"output format: one of "+strings.Join(drillFormats, ", ")+

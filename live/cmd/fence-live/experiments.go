@@ -48,7 +48,7 @@ func experiment(use, short string, result tableFunc) *cobra.Command {
 			return fmt.Errorf("--format %q: must be one of %s", *format, formats)
 		}
 		f, outcome := result(c.Context())
-		if outcome != nil && !errors.Is(outcome, errFinding) {
+		if outcome != nil && !errors.Is(outcome, errFinding) && !errors.Is(outcome, errUntested) {
 			return outcome
 		}
 		if err := writeTable(c.OutOrStdout(), f, *format); err != nil {

@@ -54,6 +54,8 @@ func TestLinearTakesWhatOthersSendAndNamesWhatTheyRead(t *testing.T) {
 	}{
 		{writes + "5\n", exitFine, "OK"},
 		{writes + "nil\n", exitFinding, "Violated"},
+		{"0 | svc | grant | lock=L to=A token=1 until=9\n", exitUntested, "Unknown"},
+		{"0 | svc | grant | lock=L to=A token=1 until=9\n1 | A | begin | lock=L\n", exitFine, "Unknown"}, // no writes
 		{"{:process 0 :type :invoke :f :add :value 1}", exitBadInput, "check other workloads with Elle"},
 		{"r1(x) c1", exitBadInput, "`fence history FILE` instead"},
 		{"nodes: [A]", exitBadInput, "`fence run FILE` instead"},

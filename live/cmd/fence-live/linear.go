@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,6 +21,7 @@ type linearOptions struct {
 	file, folder, initial string
 	timeline              int
 	limit                 time.Duration
+	strict                bool
 }
 
 func newLinear() *cobra.Command {
@@ -29,7 +31,7 @@ func newLinear() *cobra.Command {
 
 A lease log is checked against three models: the lock as a mutex, the lock as a lease, and the store as a fenced
 register. A Jepsen history, in EDN, JSON or text, must have lock or register operations. The exit code is 1 if a model
-is violated.
+is violated, and otherwise 3 if the first verdict is Unknown or a limit ended a check.
 
 An operation that ends with :info, or not at all, stays open: it may happen at any later time, or never. One that ends
 with :fail did not happen, nor did an acquire, release or cas that returns false. The value of a lock's invocation is
@@ -50,6 +52,8 @@ write, use fence audit.`
 	c.Flags().IntVar(&o.timeline, "timeline", 0, "the `number` of the timeline, if a Markdown file has several")
 	c.Flags().DurationVar(&o.limit, "limit", 10*time.Second,
 		"the `time` limit for checking each model; if it is reached, the verdict is unknown")
+	c.Flags().BoolVar(&o.strict, "strict", true,
+		"exit with code 3 if the first verdict is Unknown or a limit ended a check; with --strict=false, exit with 0")
 	return c
 }
 
@@ -75,10 +79,21 @@ func (o *linearOptions) check(ctx context.Context) (frame.Frame, error) {
 		results = append(results, r)
 	}
 	f, err := linear.Frame(results)
-	if err == nil && slices.ContainsFunc(results, func(r linear.Result) bool { return r.Outcome == audit.Violated }) {
-		err = errFinding
+	return f, cmp.Or(err, o.verdict(results))
+}
+
+// verdict returns the error that stands for the exit code.
+func (o *linearOptions) verdict(results []linear.Result) (err error) {
+	for i, r := range results {
+		if r.Outcome == audit.Violated {
+			return errFinding
+		}
+		// A later model without operations does not apply, such as the store in a log without writes.
+		if o.strict && r.Outcome == audit.Unknown && (i == 0 || r.Operations > 0) {
+			err = errUntested
+		}
 	}
-	return f, err
+	return err
 }
 
 func (o *linearOptions) histories() (all []linear.History, err error) {

@@ -3,8 +3,8 @@
 //
 // It is a separate module and program because the rest of Fence does not need the clients for these servers.
 //
-// The exit code is 0 on success, 1 on a finding, 2 on bad input, 3 if --strict is given and something was not tested,
-// and 130 if the program is interrupted.
+// The exit code is 0 on success, 1 on a finding, 2 on bad input, 3 if something was not tested or not decided
+// (unless --strict=false), and 130 if the program is interrupted.
 package main
 
 import (
@@ -28,14 +28,14 @@ const (
 	exitFine        = 0
 	exitFinding     = 1
 	exitBadInput    = 2
-	exitUntested    = 3 // only with --strict
+	exitUntested    = 3 // unless --strict=false
 	exitInterrupted = 130
 )
 
 // errFinding ends a command that has already printed what it found.
 var errFinding = errors.New("a finding")
 
-// errUntested ends a command that has already printed what it could not test.
+// errUntested ends a command that has already printed what it could not test or decide.
 var errUntested = errors.New("not tested")
 
 func main() {

@@ -19,19 +19,21 @@ func TestAdviseOnOneFault(t *testing.T) {
 		Lease    float64 `json:"lease_s"`
 	}
 	for args, want := range map[string][]row{
-		"--outages 45s --outages 3s":                             {{"as it is", false, 15}, {"proposed", true, 50}},
-		"--outages 7s..45s --replicas 1":                         {{"as it is", false, 15}, {"proposed", true, 50}},
+		"--outages 45s --outages 3s":                             {{"as it is", false, 15}, {"proposed", true, 99}},
+		"--outages 7s..45s --replicas 1":                         {{"as it is", false, 15}, {"proposed", true, 99}},
 		"--preset shedlock --lease 1m --outages 5s --section 9s": {{"as it is", true, 60}},
-		"--outages 45s --lease 60s":                              {{"as it is", false, 60}, {"proposed", true, 60}},
-		"--outages 45s --lease 8s":                               {{"as it is", false, 8}, {"proposed", true, 50}},
-		"--outages 45s --deadline 30s":                           {{"as it is", false, 35}, {"proposed", true, 50}},
-		"--outages 9s --outage-kind hold":                        {{"as it is", true, 15}, {"shortest", true, 14}},
-		"--preset openshift --pauses 5s --deadline 240s":         {{"as it is", true, 270}, {"proposed", true, 507}},
-		"--outages 10s --lease 60s --deadline 30s --retry 20s":   {{"as it is", true, 60}, {"shortest", true, 52}},
-		"--preset redisson --outages 45s --section 10s":          {{"as it is", true, 30}},
+		"--outages 45s --lease 60s":                              {{"as it is", false, 60}, {"proposed", true, 99}},
+		"--outages 45s --lease 8s":                               {{"as it is", false, 8}, {"proposed", true, 99}},
+		"--outages 45s --deadline 30s":                           {{"as it is", false, 35}, {"proposed", true, 99}},
+		"--outages 9s --outage-kind hold":                        {{"as it is", true, 15}},
+		"--outages 9s --outage-kind hold --client-option no-release-on-cancel,no-old-client-go": {
+			{"as it is", true, 15}, {"shortest", true, 14}},
+		"--preset openshift --pauses 5s --deadline 240s":       {{"as it is", true, 270}, {"proposed", true, 507}},
+		"--outages 10s --lease 60s --deadline 30s --retry 20s": {{"as it is", true, 60}},
+		"--preset redisson --outages 45s --section 10s":        {{"as it is", true, 30}},
 	} {
 		var got []row
-		err := json.Unmarshal([]byte(MustRun(t, Words("advise -f json "+args)...)), &got)
+		err := json.Unmarshal([]byte(Answered(t, Words("advise -f json "+args)...)), &got)
 		if err != nil || !slices.Equal(got, want) {
 			t.Errorf("%s: got %v and error %v, want %v", args, got, err, want)
 		}
@@ -42,7 +44,7 @@ func TestAdviseOnOneFaultInEveryFormat(t *testing.T) {
 	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	for _, format := range Words("table csv json md html tex") {
-		Mentions(t, MustRun(t, "advise", "--outages", "45s", "-f", format), "renew-deadline=47s")
+		Mentions(t, MustRun(t, "advise", "--outages", "45s", "-f", format), "renew-deadline=48s")
 	}
 	MustRun(t, Words("advise --outages 45s -o a.svg")...)
 	Mentions(t, Files(t)["a.svg.txt"], "proposed")
@@ -67,7 +69,6 @@ func TestAdviseRefusesAnInvalidFault(t *testing.T) {
 		"--pauses 4s --outages a.csv":                "all durations or all files",
 		"--pauses 4s --lease 9s --deadline 20s":      "deadline = 20s",
 		"--preset shedlock --lease 1m --pauses 5s":   "--section",
-		"--preset shedlock --section 20m -f csv":     "section",
 		"--preset consul --lease 14d --pauses 1h":    "24 hours",
 		"--outages 45s,60s":                          "one duration",
 		"--pauses 4s --preset sqs --section exp(1m)": "one duration",
@@ -110,6 +111,6 @@ func TestAdviseNamesItsClientAndConditions(t *testing.T) {
 		"shedlock --lease 1m --section 10s -f csv":    "settings,what",
 		"openshift --outages 45s -f csv":              "two_leaders",
 	} {
-		Mentions(t, MustRun(t, Words("advise --preset "+args)...), Words(want)...)
+		Mentions(t, Answered(t, Words("advise --preset "+args)...), Words(want)...)
 	}
 }

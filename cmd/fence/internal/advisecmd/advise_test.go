@@ -22,7 +22,7 @@ func TestAdvise(t *testing.T) {
 		"advise-jobs.md":   "advise --preset sqs --section lognormal(5m,0.6) --target 1/month -f md",
 		"advise-preset.md": "advise --preset openshift -f md",
 	} {
-		golden.Check(t, "testdata/"+name, MustRun(t, Words(args)...))
+		golden.Check(t, "testdata/"+name, Answered(t, Words(args)...))
 	}
 	var rows []map[string]any
 	out := MustRun(t, "advise", "--pauses", "data/drawn-pauses.csv", "--pauses", "data/pauses.csv", "-f", "json")
@@ -56,7 +56,7 @@ func TestAdviseWritesAPage(t *testing.T) {
 		!strings.Contains(text, "upper limit") {
 		t.Errorf("got %s", text)
 	}
-	for _, want := range []string{"longest took 17 s", "today, 15 s", "proposed, 19 s", "is labelled “20.5 s”",
+	for _, want := range []string{"longest took 17 s", "today, 15 s", "proposed, 23 s", "is labelled “24.5 s”",
 		"The band"} {
 		if !strings.Contains(all["review.svg.txt"], want) {
 			t.Errorf("got %s, want %q", all["review.svg.txt"], want)
@@ -122,7 +122,7 @@ func TestAdviseDefaultsFollowTheLease(t *testing.T) {
 		"--preset etcd":                        "lease 60 s, retry 20 s",
 		"--preset kafka --lease 9s --retry 1s": "lease 9 s, retry 1 s",
 	} {
-		out := MustRun(t, Words("advise --pauses data/drawn-pauses.csv "+args)...)
+		out := Answered(t, Words("advise --pauses data/drawn-pauses.csv "+args)...)
 		if !strings.Contains(out, want) || strings.Contains(args, "--preset") && strings.Contains(out, "gate") {
 			t.Errorf("%s: got\n%s\nwant %q", args, out, want)
 		}
@@ -158,7 +158,7 @@ func TestAdviseBeginsWithWhatMatters(t *testing.T) {
 			"The estimate is rough: the lease may be lost up to 5.6 times a year. " +
 			"The lease does not hold. It is lost to job overruns about once a year",
 	} {
-		out := strings.Join(strings.Fields(MustRun(t, Words("advise "+args)...)), " ")
+		out := strings.Join(strings.Fields(Answered(t, Words("advise "+args)...)), " ")
 		if !strings.HasPrefix(out, want) {
 			t.Errorf("%s: got\n%s\nwant it to begin with %q", args, out, want)
 		}

@@ -26,14 +26,14 @@ const (
 	ExitFine        = 0
 	ExitFound       = 1 // a claim fails, or an audit finds something
 	ExitBadInput    = 2
-	ExitUnknown     = 3 // only with --strict
+	ExitUnknown     = 3 // unless --strict=false
 	ExitInterrupted = 130
 )
 
 // ErrFound gives exit code 1. A command returns it if it has worked, and has found a violation or a failed claim.
 var ErrFound = errors.New("found something")
 
-// errUnknown ends a command that found nothing, and was asked not to pass what it could not decide.
+// errUnknown ends a command that found nothing, and could not decide.
 var errUnknown = errors.New("a verdict is unknown")
 
 // exit says what went wrong and returns the exit code.
@@ -107,11 +107,11 @@ func WithHint(err error, lines []string) error { return &hintedError{err, lines}
 
 // AddStrict adds the flag --strict. Its help names the given verdict, such as "the first verdict".
 func (a *App) AddStrict(cmd *cobra.Command, verdict string) {
-	cmd.Flags().BoolVar(&a.strict, "strict", false,
-		"exit with code 3 instead of 0 if "+verdict+" is Unknown")
+	cmd.Flags().BoolVar(&a.strict, "strict", true,
+		"exit with code 3 if "+verdict+" is Unknown; with --strict=false, exit with 0")
 }
 
-// CheckStrict returns the error for exit code 3 if --strict is given and the verdict is Unknown. Call it only if there
+// CheckStrict returns the error for exit code 3 if the verdict is Unknown, unless --strict=false. Call it only if there
 // are no findings. It prints the verdict unless the output has shown it.
 func (o *Output) CheckStrict(shown bool, v audit.Verdict) error {
 	if !o.App.strict || v.Outcome != audit.Unknown {

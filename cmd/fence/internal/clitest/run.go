@@ -65,6 +65,16 @@ func MustRun(t *testing.T, args ...string) string {
 	return r.Out
 }
 
+// Answered is like [MustRun], but also accepts the exit codes of a finding and of an unknown verdict.
+func Answered(t *testing.T, args ...string) string {
+	t.Helper()
+	r := Fence(args...)
+	if r.Code != cli.ExitFine && r.Code != cli.ExitFound && r.Code != cli.ExitUnknown {
+		t.Fatalf("fence %s: exit code: got %d, want an answer; it says\n%s", strings.Join(args, " "), r.Code, r.Errors)
+	}
+	return r.Out
+}
+
 // Words splits a command line at its blanks, outside single quotes.
 func Words(line string) []string {
 	out := regexp.MustCompile(`(?:'[^']*'|[^'\s])+`).FindAllString(line, -1)

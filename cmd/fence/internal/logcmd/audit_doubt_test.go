@@ -22,12 +22,12 @@ func TestAuditOfIncompleteLogs(t *testing.T) {
 		want string
 	}{
 		{"lost.csv --strict", cli.ExitFound, " 3 s"},
-		{"lost.csv --skew 5s", 0, "mutual exclusion Unknown"},
-		{"lost.csv --skew 5s --strict", 3, "mutual exclusion Unknown"},
+		{"lost.csv --skew 5s --strict=false", 0, "mutual exclusion Unknown"},
+		{"lost.csv --skew 5s", 3, "mutual exclusion Unknown"},
 		{"lost.csv --skew 5s --strict -o x.html", 3, "mutual exclusion: Unknown"},
 		{"lost.csv --skew=-1s", cli.ExitBadInput, "must be 0 or more"},
 		{"fine.csv --strict", 0, "findings: none"},
-		{"stray.csv", 0, "findings: none mutual exclusion Unknown"},
+		{"stray.csv", 3, "findings: none mutual exclusion Unknown"},
 		{"prose.csv --words took=grant", cli.ExitBadInput, `"took the lock"`},
 		{"timeline.log --skew 50ms", cli.ExitFound, "both_held=1"},
 		{"timeline.log --skew 100ms --strict", 3, " 100 ms"},

@@ -35,7 +35,7 @@ func TestAuditDrawsACase(t *testing.T) {
 		{"audit x.log -f html --case 30", 1, `open=""><summary>Case 30 of|&lt;i&gt;|fence on writes|12 more rows|50 more cases`, "<i>"},
 		{"audit x.log -f svg --case 62", 2, "has 61 cases", "<svg"},
 		{"audit x.log --case 1", 2, "add -o incident.svg", "Case"},
-		{"audit healthy.log -f svg", 0, " 7 ms| 5 ms| and 0 without one", "applied without"},
+		{"audit healthy.log -f svg", 3, " 7 ms| 5 ms| and 0 without one", "applied without"},
 		{"audit versions.log -f svg", 1, "version 2|stale applied|>7 ms<", "dense"},
 		{"audit app.csv -f html", 0, "each row names the worker", "<script"},
 		{"audit app.csv -f md", 0, "assumed when reading the log", "<script"},

@@ -73,7 +73,7 @@ func TestLossOfOneHostFitsOnAScreen(t *testing.T) {
 		files, _ := filepath.Glob(folder + "/*")
 		host, _, _ := strings.Cut(filepath.Base(files[0]), ".")
 		files, _ = filepath.Glob(folder + "/" + host + ".*")
-		out := MustRun(t, append([]string{"audit"}, files...)...)
+		out := MustRun(t, append([]string{"audit", "--strict=false"}, files...)...)
 		n := strings.Count(out, "\n")
 		if n > 30 || strings.Contains(out, "kubectl") || skipsFile(t, files) {
 			t.Errorf("%s: %d lines; want at most 30, no kubectl and no skipped file:\n%s", folder, n, out)

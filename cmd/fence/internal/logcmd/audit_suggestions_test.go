@@ -38,7 +38,7 @@ func TestTheSuggestedAdviseCommandRuns(t *testing.T) {
 		if command == "" && mayLack {
 			return
 		}
-		if r := Fence(Words(command)...); command == "" || r.Code != cli.ExitFine {
+		if r := Fence(Words(command)...); command == "" || r.Code > cli.ExitFound {
 			t.Errorf("%s%q: got exit code %d and %s", patterns, command, r.Code, r.Errors)
 		}
 	}
@@ -71,7 +71,7 @@ func TestAnAuditEndsWithACommandThatRuns(t *testing.T) {
 			}
 		}
 		Mentions(t, Fence(Words("audit --brief "+args)...).Out, command)
-		MustRun(t, Words(command)[1:]...)
+		Answered(t, Words(command)[1:]...)
 	}
 }
 

@@ -165,7 +165,7 @@ func TestAuditOfAnotherFamily(t *testing.T) {
 				`"max_late_ms": 4`}},
 		{[]string{"audit", "fine.txt"}, cli.ExitFine, []string{"fine.txt: 2 events of family hlc; ", "findings: none",
 			"timestamps within the bound    Unknown"}},
-		{[]string{"audit", "talk.txt"}, cli.ExitFine,
+		{[]string{"audit", "talk.txt"}, cli.ExitUnknown,
 			[]string{"fence causality"}},
 	} {
 		r := Fence(c.args...)
@@ -209,7 +209,7 @@ func TestAuditRefusesUnknownFamilies(t *testing.T) {
 func TestAuditWithoutCounters(t *testing.T) {
 	t.Chdir(t.TempDir())
 	WriteFile(t, "chat.md", "```timeline family=causal\n1 | A | local\n```\n")
-	out := MustRun(t, Words("audit chat.md -f md")...)
+	out := MustRun(t, Words("audit chat.md -f md --strict=false")...)
 	if !strings.Contains(out, "\ncounters: all 0\n") || strings.Contains(out, "| counter |") {
 		t.Errorf("got\n%s", out)
 	}
@@ -235,10 +235,10 @@ func TestAuditShowsWhatItFindsInEveryForm(t *testing.T) {
 		{"0 | svc | grant | lock=L to=A\n1 | shop | event-applied | obj=x ver=2 dense=0\n2 | shop | event-applied | obj=x ver=1\n", cli.ExitFound,
 			[]string{"stale_applied", "tokens monotone"}},
 		{"```timeline family=lease\n0 | svc | grant | lock=L to=A\n1 | shop | event-applied | obj=x ver=2\n```\n",
-			cli.ExitFine,
+			cli.ExitUnknown,
 			[]string{"event-applied", "versions"}},
-		{"0 | A | wait | lock=L\n", cli.ExitFine, []string{"wait"}},
-		{"0 | A | begin | lock=L\n1 | S | event-applied | obj=x version=7\n2 | B | begn | lock=L\n", cli.ExitFine,
+		{"0 | A | wait | lock=L\n", cli.ExitUnknown, []string{"wait"}},
+		{"0 | A | begin | lock=L\n1 | S | event-applied | obj=x version=7\n2 | B | begn | lock=L\n", cli.ExitUnknown,
 			[]string{"event-applied", "ver", "begn", "Violated", "2 ms"}},
 	} {
 		WriteFile(t, "x.md", c.log)

@@ -45,8 +45,8 @@ const runHelp = `Run shows what happens when a few processes send each other mes
 about the outcome. It runs in virtual time and lists the events with their Lamport and vector timestamps.
 
 A single run of a scenario exits with code 1 if an expectation is violated or its verdict is Unknown. If you run an
-algorithm or use --explore, only a violation gives exit code 1. With --strict, an inconclusive run exits with 3
-instead of 0. A run is inconclusive if its first verdict is Unknown, or if a limit cuts it short.
+algorithm or use --explore, only a violation gives exit code 1. An inconclusive run exits with 3, or with 0 if you
+give --strict=false. A run is inconclusive if its first verdict is Unknown, or if a limit cuts it short.
 
 On a terminal, the output fits one screen. It shows the verdicts, followed by an algorithm's measurements or a
 scenario's first events. With --all, or in a pipe or file, every event is listed. Fence computes the logical
@@ -216,7 +216,7 @@ func (r *runner) once(s runinput.Subject, script *sim.Script) error {
 	if len(run.Findings) > 0 {
 		return render.Found(r.o, render.ShowsNotes(r.o), len(run.Findings), run.Findings)
 	}
-	if run.Verdict.Outcome == audit.Unknown {
+	if run.Result.Verdict.Outcome == audit.Unknown { // a scenario that is blocked for ever has not been cut short
 		return r.decided(run.Expected, run.Verdict.Sentence)
 	}
 	return r.decided(run.Expected, "")

@@ -28,7 +28,7 @@ func TestAlgorithmCommands(t *testing.T) {
 		{"run run.log", 1, "fence run run.log"},
 		{"run run.log --set entries=1", 1, "left waiting (3 in total)"},
 		{"causality run.log --edges", 0, "message"},
-		{"run mutex/token-ring --until 10ms", 0, "every request granted: Unknown, because the log ends before"},
+		{"run mutex/token-ring --until 10ms", 3, "every request granted: Unknown, because the log ends before"},
 		{"run mutex/token-ring --explore --script unfair.txt", 1, "after 6 moves P2 enters first"},
 		{"run mutex/token-ring --script unfair.txt --set entries=1", 1, "P2 enters first"},
 		{"run mutex/ricart-agrawala --explore --losses 1 --script lost.txt", 1, "without --explore and with --set entries=1 and with --set tellers=1"},

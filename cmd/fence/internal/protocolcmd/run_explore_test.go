@@ -39,7 +39,7 @@ func TestExploreShows(t *testing.T) {
 		}
 		golden.Check(t, "testdata/"+name, r.Out)
 	}
-	MustRun(t, "run", "rumour.yaml", "--until", "1ms") // the run alone has nothing against it
+	MustRun(t, "run", "rumour.yaml", "--until", "1ms", "--strict=false") // the run alone has nothing against it
 }
 
 // Every form can be written: tables of the verdicts, pictures and logs of the first counterexample.
@@ -132,7 +132,7 @@ func TestExploresFlags(t *testing.T) {
 			"but an exploration checks only the order of events",
 		"run phone-call --explore --losses 1 -f md": "| goodbye -> shown | OK | it holds in 1 of 2 different executions",
 	} {
-		if out := MustRun(t, Words(args)...); !strings.Contains(Unwrapped(out), Unwrapped(want)) {
+		if out := Answered(t, Words(args)...); !strings.Contains(Unwrapped(out), Unwrapped(want)) {
 			t.Errorf("%s: got\n%s\nwant it to have %q", args, out, want)
 		}
 	}
