@@ -167,7 +167,7 @@ func TestFatesAddUpToTheCounters(t *testing.T) {
 				if !f.w.Counted {
 					continue
 				}
-				worst = max(worst, f.rank())
+				worst = max(worst, int(f.rank()))
 				for k, yes := range map[lease.Counter]bool{
 					lease.WorkDestroyed: f.destroyed(), lease.SameToken: f.sameToken(), lease.NewerOverwritten: f.newer(), lease.LostUpdates: f.lost,
 					lease.Refused: f.fate == lease.IsRefused, lease.RefusedLive: f.fate == lease.IsRefused && f.w.Promised,

@@ -8,8 +8,8 @@
 //	race := nb.Must(player.Lease(nb.Context(), fencekit.New()))  // or player.Log for any log of events
 //	nb.Show(race)
 //
-// [Log] plays any log event by event, [Steps] steps through a lesson's diagram, and [Incident] writes the page of a
-// post-mortem. Each returns a [Page].
+// [Log] plays any log event by event, and [Explained] a run with the sentences of its steps. [Steps] steps through a
+// lesson's diagram, and [Incident] writes the page of a post-mortem. Each returns a [Page].
 //
 // The counts come from the given experiment and equal those of [fencekit.Compare]. The races are chosen for clarity,
 // and do not show how common such races are. A log with more than [MostEvents] events is truncated, and the page says

@@ -24,7 +24,7 @@ const (
 	stair                // a step of the staircase of the highest token
 	write                // a write, at the height of its token
 	tag                  // the token of a short lease, below its bar
-	caret                // a step of a clock
+	caret                // a step of a clock, or a failover
 	step                 // a sentence of the story, from its instant on
 	heading              // the heading of the page
 )
@@ -49,15 +49,17 @@ type shown struct {
 
 // scene is one picture over time and its story.
 type scene struct {
-	id       string
-	lanes    []string
-	tall     []bool // lanes with room for flags
-	messages bool   // lanes are lines with dots, and arrows between them slant
-	wide     int    // the least width in pixels; narrower screens scroll
-	from, to time.Duration
-	lease    time.Duration // of which a margin is a share
-	ticks    []tick
-	marks    []shown
+	id         string
+	lanes      []string
+	tall       []bool // lanes with room for flags
+	withCarets []int  // lanes with room for carets
+	messages   bool   // lanes are lines with dots, and arrows between them slant
+	ahead      int    // how many pixels a label can reach beyond the playhead
+	wide       int    // the least width in pixels; narrower screens scroll
+	from, to   time.Duration
+	lease      time.Duration // of which a margin is a share
+	ticks      []tick
+	marks      []shown
 
 	lowest, highest int64 // the tokens of the staircase, which a race has below its lanes
 }
@@ -70,19 +72,23 @@ type tick struct {
 
 // The heights of a lane's parts, in pixels.
 const (
-	nameHigh = 19
-	barHigh  = 26
-	flagHigh = 30
-	laneGap  = 8
+	nameHigh  = 19
+	barHigh   = 26
+	flagHigh  = 30
+	caretHigh = 16
+	laneGap   = 8
 )
 
 // top returns where a lane begins; that of the lane behind the last is the height of all.
 func (s *scene) top(lane int) int {
 	y := 0
-	for _, tall := range s.tall[:lane] {
+	for i, tall := range s.tall[:lane] {
 		y += nameHigh + barHigh + laneGap
 		if tall {
 			y += flagHigh
+		}
+		if slices.Contains(s.withCarets, i) {
+			y += caretHigh
 		}
 	}
 	return y
@@ -116,9 +122,9 @@ func (s *scene) render(b *strings.Builder) {
 	high := s.height()
 	s.scaleTokens()
 	slices.SortStableFunc(s.marks, func(a, b shown) int { return cmp.Compare(a.shape, b.shape) })
-	fmt.Fprintf(b, "<div class=scene role=slider tabindex=0 aria-label=\"Time; the arrow keys go from event to event\" aria-valuemin=0 data-from=%.3f data-to=%.3f><svg class=wide width=%d height=1></svg><svg height=%d aria-hidden=true>",
-		s.from.Seconds(), s.to.Seconds(), s.wide, high+20)
-	names := ""
+	fmt.Fprintf(b, "<div class=scene role=slider tabindex=0 aria-label=\"Time; the arrow keys go from event to event\" aria-valuemin=0 data-from=%.3f data-to=%.3f data-ahead=%d><svg class=wide width=%d height=1></svg><svg height=%d aria-hidden=true>",
+		s.from.Seconds(), s.to.Seconds(), s.ahead, s.wide, high+20)
+	var texts strings.Builder // they lie above all lines, and the playhead does not cut them
 	for i, name := range s.lanes {
 		y := s.top(i)
 		look := "lane"
@@ -126,14 +132,15 @@ func (s *scene) render(b *strings.Builder) {
 			look += fmt.Sprintf(" store%d", len(s.lanes)-i)
 		}
 		fmt.Fprintf(b, `<rect class="%s" x=1 y=%d width=100%% height=%d rx=6 />`, look, y+1, s.top(i+1)-y-4)
-		names += fmt.Sprintf("<text class=name x=8 y=%d>%s</text>", y+15, escaped(name))
 		if s.messages {
 			fmt.Fprintf(b, "<line class=process x1=0 x2=100%% y1=%d y2=%[1]d />", s.processLine(i))
+		} else {
+			fmt.Fprintf(&texts, "<text class=name x=8 y=%d>%s</text>", y+15, escaped(name))
 		}
 	}
 	if y := s.top(len(s.lanes)); !s.messages {
 		fmt.Fprintf(b, `<rect class=lane x=1 y=%d width=100%% height=%d rx=6 />`, y+1, stairsHigh-4)
-		names += fmt.Sprintf("<text class=name x=8 y=%d>Highest token in the store</text>", y+15)
+		fmt.Fprintf(&texts, "<text class=name x=8 y=%d>Highest token in the store</text>", y+15)
 	}
 	for i, t := range s.ticks {
 		look := "name"
@@ -145,13 +152,12 @@ func (s *scene) render(b *strings.Builder) {
 	fmt.Fprintf(b, "</svg><svg class=past height=%d aria-hidden=true>", high+20)
 	for _, m := range s.marks {
 		s.draw(b, m)
-	}
-	for _, m := range s.marks {
-		if m.shape == arrow && m.text != "" { // after all arrows, so that none crosses it
-			s.label(b, m)
+		if s.messages && m.text != "" && (m.shape == arrow || m.shape == dot) {
+			s.label(&texts, m)
 		}
 	}
-	fmt.Fprintf(b, "</svg><svg class=names height=%d aria-hidden=true>%s</svg><i class=head></i></div>\n<ol class=story>", high, names)
+	fmt.Fprintf(b, "</svg><i class=head></i><svg class=texts height=%d aria-hidden=true>%s</svg></div>\n<ol class=story>",
+		high, &texts)
 	for _, m := range s.story() {
 		look := "step"
 		if m.shape == heading {
@@ -220,6 +226,9 @@ func (s *scene) draw(b *strings.Builder, m shown) {
 		variants(b, m.text)
 		b.WriteString("</div></foreignObject>")
 	case dot:
+		if s.messages {
+			m.text = "" // see label
+		}
 		fmt.Fprintf(b, `<svg%s class="%s" x=%s y=%d><circle r=5 /><text y=28>%s</text></svg>`, when, m.look, s.x(m.at), y+barHigh/2, escaped(m.text))
 	case edge:
 		fmt.Fprintf(b, `<line%s class="edge" x1=%s x2=%[2]s y1=%d y2=%d />`, when, s.x(m.at), y, s.top(m.to)+nameHigh+barHigh)
@@ -232,10 +241,24 @@ func (s *scene) draw(b *strings.Builder, m shown) {
 	}
 }
 
-// label writes the label of a message.
+// label writes the label of a message or of an event. It appears once the playhead has reached its middle.
 func (s *scene) label(b *strings.Builder, m shown) {
-	at, y := s.along(m.mark, m.share)
-	fmt.Fprintf(b, `<text class="label %s" x=%s y=%d>%s</text>`, m.look, s.x(at), y+4, escaped(m.text))
+	look, at, y := "event", m.at, s.processLine(m.lane)+24
+	if m.shape == arrow {
+		look = "label"
+		at, y = s.along(m.mark, m.share)
+	}
+	fmt.Fprintf(b, `<text class="%s %s" data-at=%.3f x=%s y=%d>%s</text>`, look, m.look, at.Seconds(), s.x(at), y+4,
+		escaped(m.text))
+}
+
+// gutter writes the names of the lanes beside a picture of messages, so that nothing scrolls under them.
+func (s *scene) gutter(b *strings.Builder) {
+	b.WriteString("<div class=gutter aria-hidden=true>")
+	for _, name := range s.lanes {
+		fmt.Fprintf(b, "<p class=name>%s</p>", escaped(name))
+	}
+	b.WriteString("</div>")
 }
 
 // variants writes the forms of a label, each with a class for the room that it takes.

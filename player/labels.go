@@ -29,10 +29,9 @@ func (s *scene) placeLabels() {
 		return image.Rect(x-half, y-8, x+half, y+8)
 	}
 	var taken []image.Rectangle
-	for lane, name := range s.lanes {
+	for lane := range s.lanes {
 		y := s.top(lane)
-		taken = append(taken, image.Rect(0, y+nameHigh+2, s.wide, y+nameHigh+barHigh-2),
-			image.Rect(0, y, 8+8*len([]rune(name)), y+nameHigh))
+		taken = append(taken, image.Rect(0, y+nameHigh+2, s.wide, y+nameHigh+barHigh-2))
 	}
 	for _, m := range s.marks {
 		if m.shape == dot && m.text != "" {

@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/logical"
+	"fence/fencekit/steps"
 	"fence/fencekit/trace"
 	"fence/internal/display"
 	"fence/internal/label"
@@ -32,6 +33,11 @@ const pixel = time.Second / 40
 // Log plays a log event by event: processes as lines, messages as arrows, what lasts as bars, and what an audit finds on the event that
 // completes it. The notes stand below; if there are none, the verdicts of the audit do. A log without events is an error.
 func Log(l *trace.Log, title string, notes ...string) (*Page, error) {
+	return Explained(l, nil, title, notes...)
+}
+
+// Explained is like [Log], but takes its sentences from the steps of the same run, unless those are nil.
+func Explained(l *trace.Log, d *steps.Diagram, title string, notes ...string) (*Page, error) {
 	if len(l.Events) == 0 {
 		return nil, pkg.Errorf("%s: the log has no events", cmp.Or(title, "log"))
 	}
@@ -68,13 +74,19 @@ func Log(l *trace.Log, title string, notes ...string) (*Page, error) {
 		s.lanes, s.tall = append(s.lanes, a.Name), append(s.tall, true)
 	}
 	all := moments(l, first, n, found)
+	if d != nil {
+		explain(all, d)
+	}
 	at := s.places(l, all, n)
 	s.passages(l, lanes, first, at)
 	s.lasting(l, lanes, first, at)
 	s.leases(l, lanes, first, at)
 	s.add([]mark{{shape: heading, text: p.heading}}, off, points)
 	for _, m := range all {
-		s.add([]mark{{shape: dot, lane: lanes[m.actor], at: at[m.first], look: m.look, text: m.name}, {shape: step, at: at[m.first], text: m.text}}, off, points)
+		s.add([]mark{{shape: dot, lane: lanes[m.actor], at: at[m.first], look: m.look, text: m.name}}, off, points)
+		if text := strings.Join(append(m.sentences, m.findings...), " "); text != "" {
+			s.add([]mark{{shape: step, at: at[m.first], text: text}}, off, points)
+		}
 	}
 	s.placeLabels()
 	return p, nil
@@ -82,9 +94,10 @@ func Log(l *trace.Log, title string, notes ...string) (*Page, error) {
 
 // moment is what a process does at one instant, as far as one label can name it.
 type moment struct {
-	first, last             int // events
-	actor, name, look, text string
-	time                    time.Duration
+	first, last         int // events
+	actor, name, look   string
+	sentences, findings []string
+	time                time.Duration
 }
 
 // moments divides the events from first to before n. Of each moment only what tells most is said:
@@ -96,7 +109,7 @@ func moments(l *trace.Log, first, n int, found map[int][]string) (all []moment) 
 		name, look, tells, text := eventName(&e), "", 2, textutil.Capitalize(l.Timed(e).Sentence())+"."
 		switch f := found[i]; {
 		case f != nil:
-			name, look, text = "✗ "+f[0], "bad", text+" "+strings.Join(f[1:], " ")
+			name, look = "✗ "+f[0], "bad"
 		case e.Kind == trace.KindTimer:
 			look, tells = "small", 0
 		case e.Kind == trace.KindSend, e.Kind == trace.KindRecv:
@@ -112,13 +125,40 @@ func moments(l *trace.Log, first, n int, found map[int][]string) (all []moment) 
 		}
 		switch {
 		case tells > weight:
-			weight, m.look, m.text = tells, look, text
+			weight, m.look, m.sentences = tells, look, []string{text}
 		case tells == weight:
-			m.look, m.text = cmp.Or(look, m.look), m.text+" "+text
+			m.look, m.sentences = cmp.Or(look, m.look), append(m.sentences, text)
+		}
+		if f := found[i]; f != nil {
+			m.findings = append(m.findings, f[1:]...)
 		}
 		m.last, m.name, begun = i, cmp.Or(m.name, name), begun || e.Kind == trace.KindBegin
 	}
 	return all
+}
+
+// explain replaces the sentences of the moments by those of the steps. A step can span several moments, and is told at
+// the last of them, when all that it mentions is drawn.
+func explain(all []moment, d *steps.Diagram) {
+	for i := range all {
+		all[i].sentences = nil
+	}
+	for k, step := range d.Steps {
+		i := sort.Search(len(all), func(i int) bool { return all[i].last >= step.Event })
+		isOfStep := func(i int) bool {
+			return 0 <= i && i < len(all) && all[i].actor == d.Who(k) && all[i].time == step.At
+		}
+		if !isOfStep(i) && isOfStep(i-1) { // the step has no event of its own
+			i--
+		}
+		if i == len(all) || step.Event < all[0].first {
+			continue
+		}
+		for isOfStep(i+1) && (k+1 == len(d.Steps) || all[i+1].first < d.Steps[k+1].Event) {
+			i++
+		}
+		all[i].sentences = append(all[i].sentences, d.Who(k)+": "+d.Sentence(k)+".")
+	}
 }
 
 // places returns where each event stands, and behind them the end: moments are as far apart as their labels need.
@@ -128,6 +168,7 @@ func (s *scene) places(l *trace.Log, all []moment, n int) []time.Duration {
 		half := 6 + 4*len([]rune(m.name)) // a letter takes 8 pixels
 		x = max(x+26, ends[m.actor]+half)
 		ends[m.actor] = x + half
+		s.ahead = max(s.ahead, half, 55)
 		s.wide = max(s.wide, x+max(half, 55)) // a time needs 55
 		for i := m.first; i <= m.last; i++ {
 			at[i] = pixel * time.Duration(x)
@@ -157,14 +198,17 @@ func (p *Page) judge(l *trace.Log) (found map[int][]string, worst int) {
 		return nil, 0 // there are no rules for such a log
 	}
 	if p.notes == nil {
-		known := slices.DeleteFunc(report.Verdicts, func(v audit.Verdict) bool { return v.Outcome == audit.Unknown })
+		known := sliceutil.Where(report.Verdicts, func(v audit.Verdict) bool { return v.Outcome != audit.Unknown })
 		p.notes = sliceutil.Map(known, audit.Verdict.String)
 	}
 	rank := func(f audit.Finding) int {
 		if i := slices.IndexFunc(gravest, func(g [2]string) bool { return g[0] == f.Counter }); i >= 0 {
 			return i
 		}
-		return len(gravest)
+		if i := slices.IndexFunc(report.Verdicts, func(v audit.Verdict) bool { return v.Property == f.Counter }); i >= 0 {
+			return len(gravest) + i
+		}
+		return len(gravest) + len(report.Verdicts)
 	}
 	slices.SortStableFunc(report.Findings, func(f, g audit.Finding) int { return cmp.Compare(rank(f), rank(g)) })
 	found = map[int][]string{}
@@ -172,7 +216,7 @@ func (p *Page) judge(l *trace.Log) (found map[int][]string, worst int) {
 		name := strings.ReplaceAll(f.Counter, "_", " ")
 		if k := rank(f); k < len(gravest) {
 			name = gravest[k][1]
-		} else if slices.ContainsFunc(report.Verdicts, func(v audit.Verdict) bool { return v.Property == f.Counter }) {
+		} else if k < len(gravest)+len(report.Verdicts) {
 			name = "violates " + label.Rule(name)
 		}
 		if i == 0 {
@@ -235,7 +279,7 @@ func (s *scene) leases(l *trace.Log, lanes map[string]int, first int, at []time.
 }
 
 // colour is that of a process.
-func colour(lane int) string { return fmt.Sprintf("c%d", lane%5+1) }
+func colour(lane int) string { return fmt.Sprintf("c%d", lane%8+1) }
 
 // passages adds the messages, as far as both ends are shown; one that is under way at the end has none.
 func (s *scene) passages(l *trace.Log, lanes map[string]int, first int, at []time.Duration) {

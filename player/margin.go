@@ -12,7 +12,7 @@ import (
 // margins are the leases as their clients see them at a check, the checks, and what the margin does to the writes that
 // the race is not about. The band of a lease is the same mark at every margin: the script sets its width.
 func (r *race) margins() (marks []mark) {
-	story := r.stories[0]
+	story := r.runs[0]
 	for _, c := range story.Checks {
 		i := slices.IndexFunc(story.Leases, func(x trace.Lease) bool { return strings.HasPrefix(c.ID, x.Hold+".") })
 		lane, drawn := r.lane[c.Actor]

@@ -1,59 +1,90 @@
 package player
 
 import (
-	"slices"
-	"strings"
+	"fmt"
 
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/experiment/postureinfo"
 )
 
-// An outcome is the fate of a race's write under one posture, at the margin From of the dial and above.
+// An outcome is what a race's write comes to under one posture, at the margin From of the dial and above.
 type outcome struct {
 	From int    `json:"from"`
 	Text string `json:"text"`
 }
 
-// notWritten is the outcome if the write is not in the picture. With early releases, each margin is another run.
-const notWritten = "not written in this picture"
-
-// score records the outcomes under the two postures that were run at margin k. The marks are those of that margin.
-func (r *race) score(k int, marks []mark) {
-	for fence, posture := range posturesAt(k) {
-		text := notWritten
-		isVerdict := func(m mark) bool { return m.shape == flag && m.lane == len(r.lanes)-2+fence }
-		if i := slices.IndexFunc(marks, isVerdict); i >= 0 {
-			text, _, _ = strings.Cut(marks[i].text, "|")
-			text = strings.TrimSuffix(text, " here")
-		} else if slices.ContainsFunc(r.stories[fence].Aborts, func(a trace.Abort) bool { return a.ID == r.write }) {
-			text = "✓ aborted by the check"
-		}
-		if all := r.outcomes[posture.Name]; all == nil || all[len(all)-1].Text != text {
-			r.outcomes[posture.Name] = append(all, outcome{k, text})
-		}
-	}
+// A wording has the words for an outcome.
+type wording struct {
+	label, short string // for the table and a flag, and for a flag without room
+	sentence     string // follows "Client 1 writes: "
+	title, look  string
 }
 
-// scoreOthers records the outcomes under the postures that the table lists and the picture does not draw.
-func (r *race) scoreOthers() error {
-	for _, posture := range []lease.Posture{lease.Strict, lease.Validated} {
-		l, err := r.logUpToEnd(posture, 0)
-		if err != nil {
-			return err
-		}
-		text := notWritten
-		for _, a := range trace.ReadStory(l).Arrivals {
-			switch {
-			case a.ID != r.write:
-			case a.Fate == trace.Refused:
-				text = "✓ refused"
-			case a.Live:
-				text = "✓ written in time"
-			default:
-				text = "✗ written without the lock"
-			}
-		}
-		r.outcomes[posture.Name] = []outcome{{off, text}}
+// wordings has the words for each outcome. The words for a write that is not in the picture are in [race.wordingOf].
+var wordings = [...]wording{
+	trace.InTime: {"✓ written in time", "✓ in time", "it still has the lock", "The write landed in time.", "good"},
+	trace.LateAborted: {"✓ aborted by the check", "✓ aborted", "",
+		"The expiry check aborted the write.", "good"},
+	trace.GoodAborted: {"✗ good write aborted", "✗ aborted", "",
+		"The expiry check aborted a good write.", "cost"},
+	trace.LateRefused: {"✓ refused", "✓ refused", "the fence refuses it",
+		"The lock expired. The fence refused the write.", "good"},
+	trace.GoodRefused: {"✗ valid holder refused", "✗ refused", "it has the lock, but the fence refuses it",
+		"The fence refused the holder of the lock.", "cost"},
+	trace.Unlocked: {"✗ written without the lock", "✗ no lock", "it has no lock any more, and the store takes it",
+		"The lock expired. The write landed anyway.", "bad"},
+	trace.SameToken: {"✗ work overwritten", "✗ overwritten", "another client's work is overwritten",
+		"One client overwrote another's work.", "bad"},
+	trace.LostUpdate: {"✗ update lost", "✗ update lost", "an update that it has not read is lost",
+		"One client overwrote an update that it had not read.", "bad"},
+	trace.NewerOverwritten: {"✗ newer work overwritten", "✗ overwritten", "newer work is overwritten",
+		"The lock was lost. The write landed anyway.", "bad"},
+	trace.Destroyed: {"✗ newer work destroyed", "✗ destroyed", "newer work is destroyed",
+		"The lock expired. The write landed anyway.", "bad"},
+}
+
+// wordingOf returns the words for the race's write in a run under a posture.
+func (r *race) wordingOf(run *raceRun, posture lease.Posture) wording {
+	if run.write == nil && run.isAborted {
+		return wordings[trace.Circumstances{IsAborted: true, IsLive: r.inTime[r.write]}.Outcome()]
 	}
-	return nil
+	if run.write == nil { // with early releases, each margin is another run
+		return wording{label: "not written in this picture"}
+	}
+	w := run.write
+	words, rule := wordings[w.Outcome()], postureinfo.RuleNamed(posture.Name)
+	switch {
+	case w.IsRefused:
+		if !w.IsLive && w.Under.Early { // the refusal is right, although the client could not know
+			words = wordings[trace.LateRefused]
+			words.title = "The lock was lost. The fence refused the write."
+		}
+		if rule.Refusal == nil { // a changed model has refused it
+			break
+		}
+		if why := rule.Refusal(w.TokenNumber, w.Highest); why.ByToken {
+			words.label, words.sentence = words.label+": "+why.Label, words.sentence+", as "+why.Label
+		}
+	case w.MeetsSameToken:
+		both := fmt.Sprintf("both have token %s", w.Token)
+		words.label, words.sentence = words.label+": "+both, words.sentence+", and "+both
+		words.title = "Two clients had the same token. One overwrote the other's work."
+	case w.MeetsHigherToken && !w.MeetsNewer:
+		words.label, words.sentence = "✗ work with a higher token destroyed", "work with a higher token is destroyed"
+		words.title = "A lower token overwrote a higher one."
+	case !w.IsLive && w.Under.Early:
+		words.title = wordings[trace.NewerOverwritten].title
+	case w.Outcome() == trace.Unlocked && rule.Refusal != nil:
+		words.title = "The lock expired. The fence let the write through."
+	}
+	return words
+}
+
+// score records the outcome of a run under a posture, from margin k of the dial on.
+func (r *race) score(run *raceRun, posture lease.Posture, k int) {
+	text := r.wordingOf(run, posture).label
+	if all := r.outcomes[posture.Name]; all == nil || all[len(all)-1].Text != text {
+		r.outcomes[posture.Name] = append(all, outcome{k, text})
+	}
 }

@@ -30,8 +30,8 @@ func TestARaceFollowsAChangedModel(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if stock.high <= 0 || changed.high != 0 {
-		t.Errorf("the write is held back from margin %d, and in the changed model from %d", stock.high, changed.high)
+	if stock.stretches[1].runs[0].isAborted || !changed.stretches[1].runs[0].isAborted {
+		t.Errorf("got the outcomes %v, and in the changed model %v", stock.outcomes, changed.outcomes)
 	}
 	if f, err := changed.figure(); err != nil || !strings.Contains(f.Caption, "Parts replaces Judge") {
 		t.Errorf("got error %v, or a caption that does not name the change", err)

@@ -70,7 +70,8 @@ function seek(at) {
   /** @type {HTMLElement} */ (scene.querySelector(".head")).style.left = `min(100% - 4px, ${share}% + ${wide})`;
   const view = the("race");
   if (scene.offsetWidth > view.clientWidth) {
-    view.scrollLeft = (scene.offsetWidth * (now - from)) / (to - from) - view.clientWidth / 2;
+    const ahead = Math.min(Number(scene.dataset.ahead), view.clientWidth / 2); // the rest of the view has the past
+    view.scrollLeft = (scene.offsetWidth * share) / 100 + ahead - view.clientWidth;
   }
   for (const flag of flags) {
     if (flag.shown !== flag.at <= now) {
@@ -200,11 +201,20 @@ function keep() {
   }
 }
 
-/** Reads the address, and says what of it this page does not have. */
+/** @param {string} text a duration such as 1m30s or 1500ms @returns {number} its nanoseconds */
+function nanoseconds(text) {
+  /** @type {Record<string, number>} */
+  const units = { ns: 1, us: 1e3, "µs": 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3600e9 };
+  const parts = text.split(/(?<=[a-z])(?=\d)/).map((part) => /^([\d.]+)(.*)$/.exec(part) ?? []);
+  return Math.round(parts.reduce((sum, [, number, unit]) => sum + Number(number) * units[unit], 0));
+}
+
+/** Reads the address, and says what of it this page does not have. What it leaves out is as at the start. */
 function read() {
   const unknown = [];
+  Object.assign(chosen, { race: 0, margin: OFF, fence: false });
   for (const [key, value] of new URLSearchParams(location.hash.slice(1))) {
-    const margin = value === "off" ? OFF : (data.board?.margins.indexOf(value) ?? OFF);
+    const margin = data.board?.margins.map(nanoseconds).findIndex((m) => m === nanoseconds(value)) ?? OFF;
     const race = data.races?.findIndex((r) => r.id === value) ?? OFF;
     if (key === "race" && race >= 0) {
       chosen.race = race;
@@ -228,9 +238,16 @@ function findRace(kind) {
   the("note").textContent = fits.length || chosen.margin === OFF ? "" : "This page has no example at that margin, so the margin was moved.";
   chosen.race = i;
   chosen.margin = Math.min(Math.max(chosen.margin, low), high - 1);
+  start();
+  keep();
+  the("race").scrollIntoView({ block: "nearest" });
+  the("title").scrollIntoView({ block: "nearest" });
+}
+
+/** Plays what is chosen from its beginning. */
+function start() {
   pause();
   choose();
-  keep();
   seek(span()[0]);
   play();
 }
@@ -255,7 +272,8 @@ addEventListener("keydown", (e) => {
   const keys = {
     ArrowRight: () => step(1), PageDown: () => step(1), ArrowLeft: () => step(-1), PageUp: () => step(-1),
     ...(e.target === scene && {
-      ArrowUp: () => step(1), ArrowDown: () => step(-1), Home: () => seek(from), End: () => seek(to), " ": () => the("play").click(),
+      ArrowUp: () => step(1), ArrowDown: () => step(-1), " ": () => the("play").click(),
+      Home: () => { pause(); seek(from); }, End: () => { pause(); seek(to); },
     }),
   };
   if (keys[e.key] && e.target !== the("margin") && !e.altKey && !e.ctrlKey && !e.metaKey) {
@@ -283,14 +301,19 @@ if (data.board) {
 }
 addEventListener("hashchange", () => {
   read();
-  choose();
+  start();
 });
+// A picture that scrolls hides each text that an edge of the view would cut.
+const edges = new IntersectionObserver((entries) => {
+  for (const { target, intersectionRatio } of entries) {
+    target.classList.toggle("cut", intersectionRatio < 0.99);
+  }
+}, { root: the("race"), rootMargin: "20px 0px", threshold: 0.99 });
+document.querySelectorAll(".gutter + #race text").forEach((text) => edges.observe(text));
 const notebook = /** @type {HTMLIFrameElement | null} */ (frameElement);
 if (notebook?.srcdoc) { // its frame becomes as high as the page
   new ResizeObserver(() => { notebook.style.height = `${document.documentElement.offsetHeight}px`; }).observe(document.documentElement);
 }
 document.body.classList.add("live");
 read();
-choose();
-seek(span()[0]);
-play();
+start();

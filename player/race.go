@@ -9,7 +9,6 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/overwrite"
 	"fence/internal/timetext"
 	"fence/plots"
 )
@@ -34,15 +33,13 @@ type race struct {
 	at       time.Duration // when that write is sent or arrives
 	begin    time.Duration // of the earliest hold that has to do with it; what was before is older work
 	write    string
-	apart    string // what the counts leave out, and this run has
-	low      int    // the margins at which it shows: from here
-	high     int    // to before here
-	destroys bool
-	stories  [2]*trace.Story // without and with a fence, at the margin that is being told
+	apart    string          // what the counts leave out, and this run has
 	lane     map[string]int  // of the clients
 	inTime   map[string]bool // the writes that arrive under a live lease if nothing holds them back
 
-	outcomes map[string][]outcome // by posture
+	stretches []stretch
+	stretch                        // that is being drawn
+	outcomes  map[string][]outcome // by posture
 }
 
 // newRace tells what was picked.
@@ -53,33 +50,39 @@ func newRace(e fencekit.Experiment, picked fencekit.Picked) (*race, error) {
 		return nil, err
 	}
 	r := &race{e: e, seed: picked.Seed, schedule: s, hold: lease.HoldID(picked.Client, picked.Attempt), at: picked.At,
-		low: off, high: points, outcomes: map[string][]outcome{}}
+		outcomes: map[string][]outcome{}}
 	r.lease, r.inTime = s.Params.Lease, map[string]bool{}
 	r.id = fmt.Sprintf("%d/%s", picked.Seed, r.hold)
 	if picked.Note != "" { // the same seed may have another race without failovers
 		r.id += "/" + picked.Params.Failover.String()
-		r.apart = " The trials counted below have no failovers."
+		r.apart = " The table counts trials without failovers."
 	}
-	if err := r.frame(picked.Phenomenon.Posture()); err != nil {
+	if err := r.frame(picked.Phenomenon); err != nil {
 		return nil, err
 	}
-	for k := off; k < points; {
-		next, marks, err := r.tell(k)
+	for k := off; k < points; k = r.high {
+		if r.stretch, err = r.stretchFrom(k); err != nil {
+			return nil, err
+		}
+		r.stretches = append(r.stretches, r.stretch)
+	}
+	for _, a := range r.stretches[0].runs[0].Arrivals {
+		r.inTime[a.ID] = a.Live && !r.schedule.Params.EarlyRelease // then another margin is another run
+	}
+	r.addLanes()
+	for _, r.stretch = range r.stretches {
+		r.add(slices.Concat(r.service(), r.beliefs(), r.washesOf(r.runs[0]), r.carets(), r.storage(0), r.storage(1),
+			r.staircase(0), r.staircase(1), r.margins(), r.words()), r.low, r.high)
+		for fence, posture := range posturesAt(r.low) {
+			r.score(r.runs[fence], posture, r.low)
+		}
+	}
+	for _, posture := range []lease.Posture{lease.Strict, lease.Validated} { // only the table has these
+		run, err := r.run(posture, off)
 		if err != nil {
 			return nil, err
 		}
-		r.add(marks, k, next)
-		r.score(k, marks)
-		k = next
-	}
-	if err := r.scoreOthers(); err != nil {
-		return nil, err
-	}
-	if picked.Phenomenon == fencekit.PauseWindow {
-		r.low = 0
-	}
-	for picked.Phenomenon == fencekit.Cancelled && (r.low == off || marginAt(&picked.Params, r.low) < picked.Params.Margin) {
-		r.low++ // with less of a margin there is none to cancel
+		r.score(run, posture, off)
 	}
 	return r, nil
 }
@@ -110,11 +113,16 @@ func (r *race) room() float64 {
 	return float64(least) / float64(r.to-r.from)
 }
 
-// tells says whether the storage without a fence has a verdict with these words at the smallest margin at which the race shows.
-func (r *race) tells(words string) bool {
-	return slices.ContainsFunc(r.marks, func(m shown) bool {
-		return m.shape == flag && m.lane == len(r.lanes)-2 && strings.Contains(m.text, words) && m.low <= r.low && r.low < m.high
-	})
+// bystanders counts the clients that have a lane although they get no lease in the picture.
+func (r *race) bystanders() int {
+	n := len(r.lane)
+	for actor := range r.lane {
+		isItsOwn := func(x trace.Lease) bool { return x.Holder == actor && x.To > r.begin }
+		if slices.ContainsFunc(r.stretches[0].runs[0].Leases, isItsOwn) {
+			n--
+		}
+	}
+	return n
 }
 
 // add adds the marks of the margins from low to before high. One that was there at the margin before stays.
@@ -125,53 +133,15 @@ func (s *scene) add(marks []mark, low, high int) {
 		} else {
 			s.marks = append(s.marks, shown{m, low, high})
 		}
-	}
-}
-
-// posturesAt returns the postures without and with a fence at margin k of the dial.
-func posturesAt(k int) [2]lease.Posture {
-	if k == off {
-		return [2]lease.Posture{lease.Unprotected, lease.Fencing}
-	}
-	return [2]lease.Posture{lease.Check, lease.CheckFencing}
-}
-
-// read runs the schedule under a margin, without and with a fence, up to the end of the picture.
-func (r *race) read(k int) error {
-	for i, posture := range posturesAt(k) {
-		l, err := r.logUpToEnd(posture, marginAt(&r.e.Params, k))
-		if err != nil {
-			return err
+		if m.shape == caret && !slices.Contains(s.withCarets, m.lane) {
+			s.withCarets = append(s.withCarets, m.lane)
 		}
-		r.stories[i] = trace.ReadStory(l)
-		r.stories[i].EndAtFailedChecks()
 	}
-	return nil
 }
 
-// logUpToEnd returns the events of the run under a posture and a margin, up to the end of the picture.
-func (r *race) logUpToEnd(posture lease.Posture, margin time.Duration) (*trace.Log, error) {
-	if r.e.Parts == nil { // the built-in model need not be simulated any further
-		s, p := *r.schedule, *r.schedule.Params
-		s.Params = &p
-		p.Margin = margin
-		p.Horizon, p.End = min(s.End(), r.to+1), lease.EndCut
-		return lease.Log(&s, posture)
-	}
-	e := r.e
-	e.Params.Margin = margin
-	l, err := e.Log(r.seed, posture)
-	if err != nil {
-		return nil, err
-	}
-	l.Events = slices.DeleteFunc(l.Events, func(event trace.Event) bool { return event.At > r.to })
-	return l, nil
-}
-
-// frame finds the write, and from that the window and the lanes, which are the same at every margin. The posture is that under
-// which the run was found.
-func (r *race) frame(posture lease.Posture) error {
-	l, err := r.e.Log(r.seed, posture)
+// frame finds the write in the run that shows a phenomenon, and from that the window, which is the same at every margin.
+func (r *race) frame(what fencekit.Phenomenon) error {
+	l, err := r.e.Log(r.seed, what.Posture())
 	if err != nil {
 		return err
 	}
@@ -182,29 +152,49 @@ func (r *race) frame(posture lease.Posture) error {
 	if i < 0 {
 		return pkg.Errorf("%s: has no write at %v", r.id, r.at)
 	}
-	w := &story.Arrivals[i]
-	x := &story.Leases[w.Lease]
-	r.write, r.at = w.ID, w.At
-	r.begin = x.From
-	if v := overwrite.Judge(story)[i]; v.IsNewer || v.SameToken || v.HigherToken {
-		r.begin = min(r.begin, story.Leases[v.OverLease].From)
-		r.destroys = v.IsNewer && !v.SameToken
+	w := story.Writes()[i]
+	r.write, r.at, r.begin = w.ID, w.At, w.Under.From
+	if w.MeetsSameToken || w.MeetsHigherToken {
+		r.begin = min(r.begin, w.Over.Under.From)
 	}
 	length := r.at - r.begin
 	r.from, r.to = r.begin-length/14, r.at+length/5
+	for _, c := range story.Checks {
+		if c.ID == r.write && what == fencekit.Cancelled { // the margin is at the end of the lease as its client sees it
+			r.to = max(r.to, c.At+c.Remaining+length/14)
+		}
+	}
 	r.ticks = roundTimes(r.to - r.from)
 	for i := range r.ticks {
 		r.ticks[i].at += r.from
 	}
+	return nil
+}
+
+// addLanes gives a lane to each client that takes part at any margin: it has the lock before the write arrives, believes
+// so under a wash, or has a write in the picture.
+func (r *race) addLanes() {
 	r.lanes, r.tall, r.lane = []string{"Lock service"}, []bool{false}, map[string]int{}
-	for _, y := range story.Leases {
-		if _, there := r.lane[y.Holder]; !there && y.From < r.at && y.To > r.begin {
-			r.lane[y.Holder] = len(r.lanes)
-			r.lanes, r.tall = append(r.lanes, client(y.Holder)), append(r.tall, false)
+	add := func(actor string, takesPart bool) {
+		if takesPart && r.lane[actor] == 0 {
+			r.lane[actor] = len(r.lanes)
+			r.lanes, r.tall = append(r.lanes, client(actor)), append(r.tall, false)
+		}
+	}
+	for _, s := range r.stretches {
+		run := s.runs[0]
+		washes := r.washesOf(run)
+		for _, b := range run.Beliefs {
+			add(b.Actor, slices.ContainsFunc(washes, func(m mark) bool { return b.From < m.end && b.To > m.at }))
+		}
+		for _, x := range run.Leases {
+			add(x.Holder, x.From < r.at && x.To > r.begin)
+		}
+		for _, a := range run.Arrivals {
+			add(a.By, r.begin < a.At && a.At <= r.to)
 		}
 	}
 	r.lanes, r.tall = append(r.lanes, "Store, no fence", "Store with a fence"), append(r.tall, true, true)
-	return nil
 }
 
 // roundTimes are at most nine times to write below a picture. None is so near its end that it would be cut off.
@@ -240,42 +230,10 @@ func (r *race) look(name string) string {
 	return "old"
 }
 
-// tell makes the marks under a margin, and returns the next margin that changes them.
-func (r *race) tell(k int) (next int, marks []mark, err error) {
-	if err := r.read(k); err != nil {
-		return 0, nil, err
-	}
-	next = points
-	if k == off {
-		next = 0
-		for _, a := range r.stories[0].Arrivals {
-			r.inTime[a.ID] = a.Live && !r.schedule.Params.EarlyRelease // then another margin is another run
-		}
-	}
-	if r.e.Parts != nil { // any margin may change what a replaced stage does
-		next = k + 1
-	}
-	p := r.schedule.Params
-	apart := max(1, marginAt(p, 1))
-	everything := p.EarlyRelease || p.Failover == lease.Lossy // what came before may decide about what is seen
-	for _, c := range r.stories[0].Checks {
-		if k > off && !c.Aborted && (everything || c.At >= r.from) && c.At <= r.to {
-			stops := int((c.Remaining + apart - 1) / apart) // the first margin that stops this write
-			next = min(next, max(stops, k+1))
-		}
-	}
-	marks = slices.Concat(r.service(), r.beliefs(), r.washes(), r.carets(), r.storage(0), r.storage(1),
-		r.staircase(0), r.staircase(1), r.margins(), r.words())
-	if slices.ContainsFunc(r.stories[0].Aborts, func(a trace.Abort) bool { return a.ID == r.write }) {
-		r.high = min(r.high, k)
-	}
-	return next, marks, nil
-}
-
 // service is the lane of leases.
 func (r *race) service() (marks []mark) {
 	tagged := 0
-	for _, x := range r.stories[0].Leases {
+	for _, x := range r.runs[0].Leases {
 		if x.From < r.to && x.To > r.begin {
 			text, tags := r.leaseLabel(x, tagged)
 			tagged += len(tags)
@@ -291,7 +249,7 @@ func (r *race) service() (marks []mark) {
 
 // beliefs are what clients do while they think that they have the lock, cut where that changes.
 func (r *race) beliefs() (marks []mark) {
-	story := r.stories[0]
+	story := r.runs[0]
 	for _, b := range story.Beliefs {
 		lane, ok := r.lane[b.Actor]
 		if !ok || b.From >= r.to || b.To <= r.begin {
@@ -318,29 +276,32 @@ func (r *race) beliefs() (marks []mark) {
 
 // storage is what reaches the storage, and what it holds over time. The second has a fence.
 func (r *race) storage(fence int) (marks []mark) {
-	story, lane := r.stories[fence], len(r.lanes)-2+fence
+	run, lane := r.runs[fence], len(r.lanes)-2+fence
 	value := mark{shape: bar, lane: lane, at: r.from, look: "old", text: "older work"}
-	for i, over := range overwrite.Judge(story) {
-		a := &story.Arrivals[i]
+	for i := range run.Arrivals {
+		a := &run.Arrivals[i]
 		if a.At > r.to {
 			break
 		}
 		if a.At <= r.begin {
 			continue
 		}
-		if r.lane[a.By] == 0 {
-			continue // only where early releases make each margin a run of its own
-		}
-		m := mark{shape: arrow, lane: r.lane[a.By], to: lane, at: sentAt(story, a), end: a.At, look: r.look(a.By)}
+		m := mark{shape: arrow, lane: r.lane[a.By], to: lane, at: sentAt(run.Story, a), end: a.At, look: r.look(a.By)}
 		if fence == 1 { // it comes through the other storage, which has the same writes
 			m.lane, m.at = lane-1, a.At
 		}
 		if a.ID == r.write {
-			v := describe(a, over, fence)
+			v := r.wordingOf(run, posturesAt(r.low)[fence])
 			m.look = v.look
-			marks = append(marks, mark{shape: flag, lane: lane, at: a.At, look: v.look, text: v.flag},
+			marks = append(marks, mark{shape: flag, lane: lane, at: a.At, look: v.look, text: v.label + "|" + v.short},
 				mark{shape: step, at: a.At, fence: fences[fence], text: client(a.By) + " writes: " + v.sentence + "." + r.apart},
 				mark{shape: heading, fence: fences[fence], text: v.title})
+		} else if a.At < r.at {
+			text := client(a.By) + " saves its work."
+			if a.Fate == trace.Refused {
+				text = "The fence refuses a write of " + client(a.By) + "."
+			}
+			marks = append(marks, mark{shape: step, at: a.At, fence: fences[fence], text: text})
 		}
 		marks = append(marks, m)
 		if a.Fate != trace.Refused {
@@ -357,36 +318,9 @@ func (r *race) storage(fence int) (marks []mark) {
 // fences are the states of the switch.
 var fences = [2]string{"off", "on"}
 
-// verdict is what became of the write that the race is about, in words.
-type verdict struct{ flag, sentence, title, look string }
-
-// describe puts the outcome of a write into words.
-func describe(a *trace.Arrival, over overwrite.Verdict, fence int) verdict {
-	title := [2]string{"The lock expired. The write landed anyway.", "The lock expired. The fence let the write through."}[fence]
-	switch {
-	case a.Fate == trace.Refused:
-		older := fmt.Sprintf("%s is older than %d", a.Token, a.Highest)
-		return verdict{"✓ refused: token " + older + "|✓ refused: " + older + "|✓ refused", "the fence refuses it, as token " + older,
-			"The lock expired. The fence refused the write.", "good"}
-	case over.SameToken:
-		both := "both clients have token " + a.Token
-		return verdict{"✗ work overwritten: " + both + "|✗ same token", "work is overwritten, as " + both,
-			"Two clients had the same token. " + [2]string{"One overwrote the other's work.", "A strict fence refuses the second."}[fence], "bad"}
-	case over.Victim != "":
-		return verdict{"✗ newer work destroyed here|✗ destroyed", "newer work is destroyed", title, "bad"}
-	case over.HigherToken:
-		return verdict{"✗ work with a higher token overwritten|✗ overwritten",
-			"work with a higher token is overwritten", "A lower token overwrote a higher one.", "bad"}
-	case !a.Live:
-		return verdict{"✗ written without the lock|✗ no lock", "it has no lock any more, and the store takes it",
-			title, "bad"}
-	}
-	return verdict{"✓ written in time|✓ in time", "it still has the lock", "The write landed in time.", "good"}
-}
-
 // words are the story up to the write, in sentences.
 func (r *race) words() (marks []mark) {
-	story := r.stories[0]
+	story := r.runs[0]
 	say := func(at time.Duration, format string, args ...any) {
 		if r.begin <= at && at < r.at {
 			marks = append(marks, mark{shape: step, at: at, text: fmt.Sprintf(format, args...)})
@@ -398,7 +332,9 @@ func (r *race) words() (marks []mark) {
 	}
 	x := story.Leases[i]
 	who := client(x.Holder)
-	say(x.To, "The lease of %s is over. It does not notice.", who)
+	if x.Early || x.To == x.Until { // otherwise the client has released it
+		say(x.To, "The lease of %s is over. It does not notice.", who)
+	}
 	for _, y := range story.Leases {
 		say(y.From, "%s gets the lock for %s, with token %s.",
 			client(y.Holder), timetext.Short(y.Until-y.From), y.Token)
@@ -410,9 +346,9 @@ func (r *race) words() (marks []mark) {
 		}
 	}
 	checked := time.Duration(-1) // a step of the clock after the check changes nothing
-	if i := slices.IndexFunc(story.Checks, func(c trace.Check) bool { return c.ID == r.write }); i >= 0 {
-		checked = story.Checks[i].At
-		marks = append(marks, r.check(&story.Checks[i])...)
+	if story.check != nil {
+		checked = story.check.At
+		marks = append(marks, r.check(story.check)...)
 	}
 	for _, s := range story.Steps {
 		switch {
@@ -429,9 +365,8 @@ func (r *race) words() (marks []mark) {
 		say(f.At, "The lock service fails over. It forgets its latest tokens, and will give them out again.")
 	}
 	for i := range story.Arrivals {
-		if a := &story.Arrivals[i]; a.ID != r.write {
-			say(a.At, "%s saves its work.", client(a.By))
-		} else if late := a.At - sentAt(story, a); late > r.schedule.Params.Gap {
+		a := &story.Arrivals[i]
+		if late := a.At - sentAt(story.Story, a); a.ID == r.write && late > r.schedule.Params.Gap {
 			say(a.At-late, "%s sends its write. The network takes %s.", who, timetext.Short(late))
 		}
 	}
@@ -449,8 +384,8 @@ func (r *race) check(c *trace.Check) []mark {
 	if c.Remaining > 0 {
 		left = "only " + timetext.Short(c.Remaining) + " left"
 	}
-	return []mark{{shape: heading, text: "The expiry check aborted the write."},
+	words := r.wordingOf(r.runs[0], lease.Check)
+	return []mark{{shape: heading, text: words.title},
 		{shape: step, at: c.At, text: fmt.Sprintf("%s checks its clock: %s. It aborts the write.", who, left)},
-		{shape: flag, lane: r.lane[c.Actor], at: c.At, look: "good",
-			text: "✓ expiry check aborts the write|✓ aborts the write|✓ aborted"}}
+		{shape: flag, lane: r.lane[c.Actor], at: c.At, look: words.look, text: words.label + "|" + words.short}}
 }

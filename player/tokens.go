@@ -11,7 +11,7 @@ import (
 // staircase returns the highest token that a store has seen over time, and each write at its own token.
 func (r *race) staircase(fence int) (marks []mark) {
 	tread := mark{shape: stair, at: r.from, fence: fences[fence]} // its token is 0 before the first write
-	for _, a := range r.stories[fence].Arrivals {
+	for _, a := range r.runs[fence].Arrivals {
 		highest := max(tread.token, a.TokenNumber, a.Highest) // a fence of reads has seen tokens that no write had
 		if a.At <= r.begin {
 			tread.token = highest

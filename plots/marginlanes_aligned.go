@@ -193,12 +193,16 @@ var verdictLooks = [...]struct {
 	shape Shape
 	ink   func(*canvas.Renderer) color.NRGBA
 }{
-	fateInTime:   {[2]string{"written in time", "in time"}, Disc, mutedInk},
-	fateUnlocked: {[2]string{"unlocked write applied", "unlocked"}, Triangle, harmInk},
-	fateDestroys: {[2]string{"destroys newer work", "destroys work"}, Triangle, harmInk},
-	fateRefused:  {[2]string{"refused", "refused"}, Times, fenceInk},
-	fateLateHeld: {[2]string{"unlocked write aborted", "unlocked, aborted"}, Times, fenceInk},
-	fateGoodHeld: {[2]string{"good write aborted", "good, aborted"}, Ring, checkInk},
+	trace.InTime:           {[2]string{"written in time", "in time"}, Disc, mutedInk},
+	trace.LateAborted:      {[2]string{"unlocked write aborted", "unlocked, aborted"}, Times, fenceInk},
+	trace.GoodAborted:      {[2]string{"good write aborted", "good, aborted"}, Ring, checkInk},
+	trace.LateRefused:      {[2]string{"refused", "refused"}, Times, fenceInk},
+	trace.GoodRefused:      {[2]string{"refused", "refused"}, Times, fenceInk},
+	trace.Unlocked:         {[2]string{"unlocked write applied", "unlocked"}, Triangle, harmInk},
+	trace.SameToken:        {[2]string{"overwrites the same token", "same token"}, Triangle, harmInk},
+	trace.LostUpdate:       {[2]string{"loses an update", "loses update"}, Triangle, harmInk},
+	trace.NewerOverwritten: {[2]string{"destroys newer work", "destroys work"}, Triangle, harmInk},
+	trace.Destroyed:        {[2]string{"destroys newer work", "destroys work"}, Triangle, harmInk},
 }
 
 func mutedInk(p *canvas.Renderer) color.NRGBA { return p.Muted }
@@ -209,7 +213,7 @@ func (l *alignedLayout) drawWords(i int) {
 	_, bars := l.rowArea(i)
 	check := vg.Point{X: l.x(min(w.checked-w.lease.From, l.to)), Y: (bars.Min.Y + bars.Max.Y) / 2}
 	canvas.DrawShape(Disc, l.c, check, 2*p.Mark, 0, p.Background)
-	if w.fate.sent() {
+	if !w.IsAborted {
 		canvas.DrawShape(Disc, l.c, check, 1.6*p.Mark, 0, p.Ink)
 	} else {
 		canvas.DrawShape(Ring, l.c, check, 1.7*p.Mark, 1.3*p.Line, checkInk(p))
@@ -229,7 +233,7 @@ func (l *alignedLayout) drawWords(i int) {
 		p.Write(l.c, style, vg.Point{X: l.c.Min.X, Y: above}, canvas.Left, words[k])
 	}
 
-	look, at := verdictLooks[w.fate], vg.Point{X: expiry + 0.9*p.LabelSize, Y: check.Y}
+	look, at := verdictLooks[w.Outcome()], vg.Point{X: expiry + 0.9*p.LabelSize, Y: check.Y}
 	if w.At > w.lease.Until || w.wrongClock() {
 		at.Y = above // the bars reach into the place of the verdict
 	}

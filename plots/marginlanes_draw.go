@@ -7,6 +7,7 @@ import (
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
+	"fence/fencekit/trace"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/scene"
@@ -98,7 +99,7 @@ func (b marginBody) layout(p *canvas.Renderer, c draw.Canvas) *leaseLayout {
 	}
 	l.tops[b.storages] += (leaseHead - 0.7) * unit
 	for i, w := range b.writes {
-		left, words := scene.Briefly(w.left)+" left: ", marginFates[w.fate].words
+		left, words := scene.Briefly(w.left)+" left: ", marginFates[w.Outcome()].words
 		if w.left <= 0 {
 			left = "lease over: "
 		} else if w.left >= time.Second && w.left < 10*time.Second { // tenths are coarser than a slider's steps
@@ -195,11 +196,11 @@ func (l *leaseLayout) boxes(row int) {
 // write draws the arrow of a write that is sent.
 func (l *leaseLayout) write(row int) {
 	w, look := &l.writes[row], lookWorks
-	if !w.fate.sent() {
+	if w.IsAborted {
 		return
 	}
-	if w.fate != fateInTime {
-		look = marginFates[w.fate].look
+	if w.Outcome() != trace.InTime {
+		look = marginFates[w.Outcome()].look
 	}
 	l.arrow(l.storages, raceWrite{row, w.At, w.At, look})
 }

@@ -27,7 +27,7 @@ type drawnMark struct {
 // drawnRace is what the page shows of a race.
 type drawnRace struct {
 	ID                                             string
-	From, To                                       float64
+	From, Begin, To                                float64
 	Margin                                         string
 	Carets, Pauses, Washes, Leases, Writes, Stairs []drawnMark
 	Outcomes                                       map[string]string
@@ -45,7 +45,7 @@ const readRace = `(() => {
 		return {From: time(box.left), To: time(box.right), Y: (box.top + box.bottom) / 2,
 			Text: label?.textContent ?? "", Class: e.getAttribute("class") ?? ""};
 	});
-	return {ID: data.races[chosen.race].id, From: from, To: to,
+	return {ID: data.races[chosen.race].id, From: from, Begin: steps[0].at + 0.002, To: to,
 		Margin: chosen.margin < 0 ? "" : data.board.margins[chosen.margin],
 		Carets: all(".caret", "path"), Pauses: all("foreignObject:has(.stopped)"), Washes: all(".wash"),
 		Leases: all("foreignObject[y='19'], .tag"), Writes: all(".write", "circle, path"),
@@ -139,9 +139,6 @@ func (p drawnRace) story(t *testing.T, posture lease.Posture) *trace.Story {
 	return story
 }
 
-// begin returns the first instant of the race. The picture starts a little earlier.
-func (p drawnRace) begin() float64 { return p.From + (p.To-p.From)*5/89 + 0.002 }
-
 // covering returns the marks that cover an instant, or come within 1 % of the picture's width of it.
 func (p drawnRace) covering(marks []drawnMark, at time.Duration) []drawnMark {
 	slack := (p.To - p.From) / 100
@@ -166,7 +163,7 @@ func (p drawnRace) compare(t *testing.T, fence bool) {
 	p.compareWashes(t, story)
 	for _, x := range story.Leases {
 		start := max(x.From, time.Duration(p.From*1e9))
-		if x.To.Seconds() > p.begin() && !hasWord(p.covering(p.Leases, start), x.Token) {
+		if x.To.Seconds() > p.Begin && !hasWord(p.covering(p.Leases, start), x.Token) {
 			t.Errorf("the lease from %v lacks its token %s: %v", x.From, x.Token, p.Leases)
 		}
 	}
@@ -189,16 +186,23 @@ func (p drawnRace) compareFaults(t *testing.T, story *trace.Story) {
 		size := strings.Replace(fmt.Sprintf("%+d", s.By)[:1], "-", "−", 1) + timetext.Short(s.By.Abs())
 		if hasWord(p.covering(p.Carets, s.At), size) {
 			steps++
-		} else if s.Actor == client && s.At.Seconds() > p.begin() {
+		} else if s.Actor == client && s.At.Seconds() > p.Begin {
 			t.Errorf("no caret at %v says %s: %v", s.At, size, p.Carets)
 		}
 	}
+	for _, f := range story.Failovers {
+		if hasWord(p.covering(p.Carets, f.At), "failover") {
+			steps++
+		} else if f.At.Seconds() > p.Begin {
+			t.Errorf("no caret at %v marks the failover: %v", f.At, p.Carets)
+		}
+	}
 	if steps != len(p.Carets) {
-		t.Errorf("only %d of the carets %v are steps of the run", steps, p.Carets)
+		t.Errorf("only %d of the carets %v are steps or failovers of the run", steps, p.Carets)
 	}
 	for _, pause := range story.Pauses {
 		isWide := pause.Length().Seconds() > (p.To-p.From)/3 // a shorter one has no room for words on a phone
-		isDrawn := pause.Actor == client && pause.From.Seconds() > p.begin()
+		isDrawn := pause.Actor == client && pause.From.Seconds() > p.Begin
 		if isDrawn && isWide && !hasWord(p.Pauses, timetext.Short(pause.For)) {
 			t.Errorf("no bar says that the pause lasts %v: %v", pause.For, p.Pauses)
 		}
@@ -208,7 +212,7 @@ func (p drawnRace) compareFaults(t *testing.T, story *trace.Story) {
 // compareWashes counts the believers at 200 instants.
 func (p drawnRace) compareWashes(t *testing.T, story *trace.Story) {
 	for i := range 200 {
-		at := p.begin() + (p.To-p.begin())*float64(i)/200
+		at := p.Begin + (p.To-p.Begin)*float64(i)/200
 		believers := 0
 		for _, b := range story.Beliefs {
 			if b.From.Seconds() <= at && at < b.To.Seconds() {
@@ -232,7 +236,7 @@ func (p drawnRace) compareWrites(t *testing.T, story *trace.Story) {
 	n := 0
 	for _, a := range story.Arrivals {
 		highest = max(highest, a.TokenNumber)
-		if a.At.Seconds() <= p.begin() {
+		if a.At.Seconds() <= p.Begin {
 			continue
 		}
 		look := "write applied"
@@ -277,7 +281,7 @@ func (p drawnRace) outcome(story *trace.Story) string {
 		case held.By != a.By && held.TokenNumber > a.TokenNumber:
 			return "destroyed"
 		case held.By != a.By && held.TokenNumber == a.TokenNumber:
-			return "both clients have token " + a.Token
+			return "both have token " + a.Token
 		case !a.Live:
 			return "without the lock"
 		default:

@@ -19,6 +19,7 @@ type Story struct {
 	Aborts    []Abort
 	Sends     []Send
 	Arrivals  []Arrival // writes at a resource
+	Reads     []Reading
 	Failovers []Failover
 
 	// Races are the times at which two or more clients believe that they hold the same lock, whichever lock it is:
@@ -137,6 +138,12 @@ type Arrival struct {
 	Lease                        int // of its own hold, the newest; an index into Leases, -1 where no hold is named
 	Seq, SendSeq                 int
 	Highest                      int64 // of a refused write: the highest token that the resource had seen
+}
+
+// Reading is a client's read of an object at a resource, which is its Actor.
+type Reading struct {
+	Actor, By, Object string
+	Seq               int
 }
 
 // Failover is the lock service coming back with a counter that fell. Lock is "" where it is about every lock.

@@ -63,10 +63,13 @@ func (t *teller) event(i int, e Event) {
 		t.send(e)
 	case KindApplied, KindRefused:
 		t.write(e)
-	case KindRead, KindFenceRaised:
-		if e.Kind != KindRead || t.fencesReadOf(e.First("by")) {
+	case KindRead:
+		t.Reads = append(t.Reads, Reading{Actor: e.Actor, By: e.First("by"), Object: e.First("obj"), Seq: e.Seq})
+		if t.fencesReadOf(e.First("by")) {
 			t.see(e)
 		}
+	case KindFenceRaised:
+		t.see(e)
 	case KindFenceUndone:
 		t.undoFence(e)
 	}

@@ -41,6 +41,7 @@ type Run struct {
 	Sketch    func(*trace.Log) *trace.Log                   // for pictures; nil draws the whole log with its stamps
 	Steps     func(*causalview.Log) (*steps.Diagram, error) // for pictures of a run whose times mean nothing; else nil
 	Episode   func() (*steps.Diagram, error)                // for pictures of a single run of an algorithm; else nil
+	Explained func() (*steps.Diagram, error)                // all steps of such a run; else nil
 	Result    *sim.Result
 	Messages  []sim.Count
 	Expected  []scenario.Expected // or rules, which have no line

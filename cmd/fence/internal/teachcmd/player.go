@@ -13,6 +13,7 @@ import (
 	"fence/cmd/fence/internal/runinput"
 	"fence/cmd/shell"
 	"fence/fencekit"
+	"fence/fencekit/steps"
 	"fence/internal/sliceutil"
 	"fence/player"
 )
@@ -27,8 +28,8 @@ argument it animates races for a lock whose lease expires. The viewer can change
 and off, search for other races, and see how often work is destroyed under each protection. With --schedule, it
 animates the faults in a schedule file.
 
-With an argument it animates a log, from Fence or from your own system. For a long log, it shows only the part around
-the incident.`,
+With an argument it animates a log, from Fence or from your own system. For an algorithm it plays the run of "fence
+run". For a long log or run, it shows only the part around the incident.`,
 		Example: `  fence player -o race.html
   fence player --lease 10s --pause 'uniform(1s,30s)' -o ours.html
   fence player checkout -o checkout.html
@@ -109,8 +110,19 @@ func plays(a *cli.App, in *runinput.Input, name string) (*player.Page, error) {
 	if n := len(logs[0].Events); n > player.MostEvents {
 		a.Remark("the page shows only %d of %d events; fence step shows them all", player.MostEvents, n)
 	}
-	if in.LastRun() == nil {
+	run := in.LastRun()
+	if run == nil {
 		return player.Log(logs[0], filepath.Base(name))
 	}
-	return player.Log(logs[0], in.LastRun().Title, sliceutil.Map(in.LastRun().Expected, runinput.ExpectationText)...)
+	var explained *steps.Diagram
+	if run.Explained != nil {
+		if explained, err = run.Explained(); err != nil {
+			return nil, err
+		}
+	}
+	notes := sliceutil.Map(run.Expected, runinput.ExpectationText)
+	if run.Algorithm != "" {
+		notes = append(notes, fmt.Sprintf("The run has %s and the seed %d.", run.Size, run.Log.Header.Seed))
+	}
+	return player.Explained(logs[0], explained, run.Title, notes...)
 }

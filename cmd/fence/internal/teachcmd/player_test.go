@@ -1,11 +1,18 @@
 package teachcmd_test
 
 import (
+	"html"
+	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/fencekit/families"
+	"fence/fencekit/frame"
+	"fence/fencekit/steps"
+	"fence/fencekit/trace"
 	"fence/internal/testenv"
 )
 
@@ -27,8 +34,11 @@ func TestPlayerPlays(t *testing.T) {
 		{"--seed 707 --trials 1", `"707/C1.0"`},
 		{"checkout", "<h1 id=title>An order is created"},
 		{"mutex/token-ring -n 4",
-			"mutual exclusion: OK, because processes entered the critical section 4 times"},
+			"mutual exclusion: OK, because processes entered the critical section 20 times"},
 		{"mutex/token-ring --seed 9 --set delay=5ms", "--seed 9"},
+		{"mutex/token-ring-impatient", "<h1 id=title>mutual exclusion: token-ring-impatient: violates mutual"},
+		{"mutex/token-ring-impatient", "3 processes and the seed 1."},
+		{"mutex/ricart-agrawala -n 8", "The first 500 of "},
 		{"mine.log", "B receives m."},
 		{"run.log", "<h1 id=title>run.log"},
 		{"incident.log", "<h1 id=title>incident.log: newer work destroyed"},
@@ -52,7 +62,7 @@ func TestPlayerPlays(t *testing.T) {
 		{"a b", "one scenario, algorithm or log at most, got 2"},
 		{"-o race.png", "its extension means png"},
 		{"--trials 1 --clients 1 --sources none", "there is no race to show"},
-		{"--trials 20 --sources none", "there is no race to show"},
+		{"--trials 20 --sources none", "there is no race to show in 20 trials; try"},
 		{"--trials 0", "trials = 0"},
 	} {
 		if r := Fence(append([]string{"player"}, strings.Fields(c.args)...)...); r.Code != cli.ExitBadInput ||
@@ -61,3 +71,47 @@ func TestPlayerPlays(t *testing.T) {
 		}
 	}
 }
+
+// The page of an algorithm has the verdicts of fence run, and tells each step of that run as explain does.
+func TestPlayerPlaysTheRunOfEveryAlgorithm(t *testing.T) {
+	testenv.Slow(t)
+	sentence := regexp.MustCompile(`<li class=step[^>]*>(.*)`)
+	for _, f := range families.All {
+		for _, a := range f.Algorithms {
+			name := f.Name + "/" + a.Name
+			page, run := html.UnescapeString(MustRun(t, "player", name)), Fence("run", name, "-f", "log")
+			if strings.Contains(page, ": Violated, because") != (run.Code == cli.ExitFound) {
+				t.Errorf("%s: fence run exits with %d, and the page disagrees", name, run.Code)
+			}
+			log := frame.Must(trace.Read(strings.NewReader(run.Out)))
+			algorithm, setting, err := f.Logged(log.Header)
+			if err != nil {
+				t.Fatal(err)
+			}
+			c := frame.Must(f.Config(algorithm, setting))
+			c.Log, c.Explain = true, true
+			d := steps.Of(frame.Must(f.RunConfig(t.Context(), c)).Log)
+			told := ""
+			for _, m := range sentence.FindAllStringSubmatch(page, -1) {
+				told += m[1] + " "
+			}
+			first, last := 0, len(log.Events)
+			if m := shownEvents.FindStringSubmatch(page); m != nil {
+				first, _ = strconv.Atoi(m[1])
+				last, _ = strconv.Atoi(m[2])
+			}
+			for i, step := range d.Steps {
+				if step.Event < first || step.Event >= last {
+					continue
+				}
+				var found bool
+				if _, told, found = strings.Cut(told, d.Who(i)+": "+d.Sentence(i)+"."); !found {
+					t.Errorf("%s: the page lacks step %d: %s", name, i+1, d.Sentence(i))
+					break
+				}
+			}
+		}
+	}
+}
+
+var shownEvents = regexp.MustCompile(`(?:The first|Events (\d+) to) (\d+) of \d+`)
