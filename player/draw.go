@@ -122,7 +122,10 @@ func (s *scene) render(b *strings.Builder) {
 	high := s.height()
 	s.scaleTokens()
 	slices.SortStableFunc(s.marks, func(a, b shown) int { return cmp.Compare(a.shape, b.shape) })
-	fmt.Fprintf(b, "<div class=scene role=slider tabindex=0 aria-label=\"Time; the arrow keys go from event to event\" aria-valuemin=0 data-from=%.3f data-to=%.3f data-ahead=%d><svg class=wide width=%d height=1></svg><svg height=%d aria-hidden=true>",
+	fmt.Fprintf(b, "<div class=scene role=slider tabindex=0 "+
+		"aria-label=\"Time; the arrow keys go from event to event\" aria-valuemin=0 "+
+		"data-from=%.3f data-to=%.3f data-ahead=%d>"+
+		"<svg class=wide width=%d height=1></svg><svg height=%d aria-hidden=true>",
 		s.from.Seconds(), s.to.Seconds(), s.ahead, s.wide, high+20)
 	var texts strings.Builder // they lie above all lines, and the playhead does not cut them
 	for i, name := range s.lanes {
@@ -156,8 +159,8 @@ func (s *scene) render(b *strings.Builder) {
 			s.label(&texts, m)
 		}
 	}
-	fmt.Fprintf(b, "</svg><i class=head></i><svg class=texts height=%d aria-hidden=true>%s</svg></div>\n<ol class=story>",
-		high, &texts)
+	fmt.Fprintf(b, "</svg><i class=head></i><svg class=texts height=%d aria-hidden=true>%s</svg></div>\n"+
+		"<ol class=story>", high, &texts)
 	for _, m := range s.story() {
 		look := "step"
 		if m.shape == heading {

@@ -205,7 +205,8 @@ func (p *Page) judge(l *trace.Log) (found map[int][]string, worst int) {
 		if i := slices.IndexFunc(gravest, func(g [2]string) bool { return g[0] == f.Counter }); i >= 0 {
 			return i
 		}
-		if i := slices.IndexFunc(report.Verdicts, func(v audit.Verdict) bool { return v.Property == f.Counter }); i >= 0 {
+		isItsRule := func(v audit.Verdict) bool { return v.Property == f.Counter }
+		if i := slices.IndexFunc(report.Verdicts, isItsRule); i >= 0 {
 			return len(gravest) + i
 		}
 		return len(gravest) + len(report.Verdicts)

@@ -102,11 +102,11 @@ func (r *race) figure() (*plots.Figure, error) {
 	return plots.Race{From: r.from, To: r.to}.Figure(bare, fenced)
 }
 
-// room is the shortest bar of a client without a check, as a share of the picture: how easily the story is read.
+// room returns the shortest bar of a client or a store, as a share of the picture. More is easier to read.
 func (r *race) room() float64 {
 	least := r.to
 	for _, m := range r.marks {
-		if m.shape == bar && 0 < m.lane && m.lane < len(r.lanes)-2 && m.low == off {
+		if m.shape == bar && m.lane > 0 && m.low == off {
 			least = min(least, m.end-m.at)
 		}
 	}
@@ -139,7 +139,7 @@ func (s *scene) add(marks []mark, low, high int) {
 	}
 }
 
-// frame finds the write in the run that shows a phenomenon, and from that the window, which is the same at every margin.
+// frame finds the write in the run that shows a phenomenon, and from that the window for all margins.
 func (r *race) frame(what fencekit.Phenomenon) error {
 	l, err := r.e.Log(r.seed, what.Posture())
 	if err != nil {
@@ -171,8 +171,8 @@ func (r *race) frame(what fencekit.Phenomenon) error {
 	return nil
 }
 
-// addLanes gives a lane to each client that takes part at any margin: it has the lock before the write arrives, believes
-// so under a wash, or has a write in the picture.
+// addLanes gives a lane to each client that takes part at any margin: it has the lock before the write arrives,
+// believes so under a wash, or has a write in the picture.
 func (r *race) addLanes() {
 	r.lanes, r.tall, r.lane = []string{"Lock service"}, []bool{false}, map[string]int{}
 	add := func(actor string, takesPart bool) {

@@ -26,7 +26,9 @@ const flawsAtEachStop = `(async () => {
 		const texts = [...scene.querySelectorAll("text")].filter(e => isSeen(e) && inView(e));
 		for (const e of texts) {
 			const isClipped = e.closest(".past") && box(e).right > head.right;
-			if (box(e).left < view.left - 1 || box(e).right > view.right + 1 || isClipped) flaws.add("cut: " + e.textContent);
+			if (box(e).left < view.left - 1 || box(e).right > view.right + 1 || isClipped) {
+				flaws.add("cut: " + e.textContent);
+			}
 		}
 		const all = [...texts, ...document.querySelectorAll(".gutter p")];
 		all.forEach((a, i) => all.slice(0, i).forEach(b => {
@@ -36,7 +38,9 @@ const flawsAtEachStop = `(async () => {
 			}
 		}));
 		for (const e of scene.querySelectorAll(".event")) {
-			if (Math.abs(e.dataset.at - now) < 1e-6 && ++current && !texts.includes(e)) flaws.add("hidden: " + e.textContent);
+			if (Math.abs(e.dataset.at - now) < 1e-6 && ++current && !texts.includes(e)) {
+				flaws.add("hidden: " + e.textContent);
+			}
 		}
 		if (scene.offsetWidth > view.width && the("race").scrollLeft > 0 && head.left < view.left + view.width / 2) {
 			flaws.add("most of the view is empty");
