@@ -37,7 +37,7 @@ func (c Column) Parse(text string) (Column, error) {
 	if a, ok := parseAmount(number); ok && a.unit == c.Unit() && !math.IsNaN(a.value) {
 		return Floats(c.Name, []float64{a.value}), nil
 	}
-	d, err := duration.Parse(number)
+	d, err := duration.Parse(text)
 	switch unit := colname.Time(c.Unit()); {
 	case err != nil || unit == 0:
 		return Column{}, fmt.Errorf("%s = %s: must be a number", c.Name, number)

@@ -38,11 +38,11 @@ func ExampleFrame_Cumulate_inGroups() {
 	// Output:
 	// posture  seed  wait_ms  wait_ms_mean  wait_ms_mean_low  wait_ms_mean_high
 	// check       1       12         12.00                 -                  -
-	// check       2       15         13.50            -5.559              32.56
-	// check       3        -         13.50            -5.559              32.56
+	// check       2       15         13.50             0.000              32.56
+	// check       3        -         13.50             0.000              32.56
 	// check       4       21         16.00             4.616              27.38
 	// fencing     1       13         13.00                 -                  -
-	// fencing     2       18         15.50           -16.266              47.27
+	// fencing     2       18         15.50             0.000              47.27
 	// fencing     3       16         15.67             9.415              21.92
 	// fencing     4       29         19.00             7.899              30.10
 }

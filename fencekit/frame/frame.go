@@ -198,8 +198,8 @@ func (f Frame) with(c Column) (Frame, error) {
 	} else {
 		cols = append(cols, c)
 	}
-	if err := check(cols); err != nil {
-		return Frame{}, err
+	if err := check([]Column{c}); err != nil {
+		return Frame{}, check(cols) // which numbers the column
 	}
 	if f.front != nil && !slices.Contains(f.front, c.Name) {
 		f.front = append(slices.Clip(f.front), c.Name) // who adds a column wants to see it

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
+	"golang.org/x/text/width"
 
 	"fence/internal/colname"
 	"fence/internal/input/duration"
@@ -124,7 +125,9 @@ func (in inference) numbers(t texts) (Column, error) {
 	var refusal error
 	areNumbers, areLabels := true, true
 	for _, word := range t.words {
-		word = trimBlanks(word)
+		if word = trimBlanks(word); in.isSheet && strings.Contains(word, "\xef\xbc") { // full-width digits
+			word = width.Narrow.String(word)
+		}
 		switch {
 		case table.IsGap(word):
 			plain.gap()

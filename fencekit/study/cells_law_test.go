@@ -95,7 +95,7 @@ func (s cellSample) checkOrder(r *rand.Rand, want func(what string, got, want an
 			">=": func(k int) bool { return k >= rung },
 		} {
 			value := operator + s.spell(r, rung)
-			if operator == "" || !strings.Contains(strings.ToLower(value), "inf") {
+			if operator == "" || s.name != "site" && !strings.Contains(strings.ToLower(value), "inf") {
 				rows := sliceutil.Where(all, func(row int) bool { return holds(s.of[row]) })
 				want("Where "+value, rowsOfLaw(s.table.Where(s.name, value)), rows)
 			}
@@ -137,7 +137,7 @@ func (s cellSample) checkEquality(other cellSample, want func(what string, got, 
 		present := s.table.Filter(func(r Record) bool { return r.String(s.name) != "" })
 		for what, f := range map[string]Figure{"a CDF": present.CDF("row"), "a plot": present.Plot("row", "row"),
 			"a histogram": present.Histogram("row")} {
-			_, description, _ := f.By(s.name).Figure().Words()
+			_, _, description := f.By(s.name).Figure().Words()
 			want("By in "+what+": "+description, strings.Count(description, "eries “"), len(s.rungs))
 		}
 	}

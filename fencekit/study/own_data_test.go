@@ -13,6 +13,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/locks"
 	"fence/fencekit/nb"
 	"fence/fencekit/recordings"
 )
@@ -87,7 +88,7 @@ func TestAStrayWordAmongNumbersIsNamed(t *testing.T) {
 	rest := m.Filter(func(r Record) bool { return r.String("wait_ms") != "timeout" })
 	wantColumn(t, rest.Sort("wait"), "site", "a", "d", "b")
 	wantColumn(t, rest.Where("wait", ">=200ms"), "site", "b", "d")
-	wantColumn(t, rest.GroupBy().Median("wait"), "wait", "200")
+	wantColumn(t, rest.GroupBy().Median("wait"), "wait", "200ms")
 	wantColumn(t, readText(t, "zone\n1b\n2a\n1a\n1d\n").Sort("zone"), "zone", "1a", "1b", "1d", "2a")
 }
 
@@ -95,7 +96,7 @@ func TestSummariesCountTheirGaps(t *testing.T) {
 	sites := readText(t, "site,errors,wait_ms\nlab,3,410\nlab,4,385\ncloud,,900\ncloud,,\n").GroupBy("site")
 	wantColumn(t, sites.Sum("errors"), "errors", "7", "")
 	wantColumn(t, sites.Sum("errors"), "errors_missing", "0", "2")
-	wantColumn(t, sites.Median("wait"), "wait", "397.5", "900")
+	wantColumn(t, sites.Median("wait"), "wait", "397.5ms", "900ms")
 	wantColumn(t, sites.Summarise(frame.Mean("wait"), frame.Count()), "wait_ms_missing", "0", "1")
 	wantColumn(t, sites.Count(), "count", "2", "2")
 }
@@ -236,4 +237,11 @@ func TestOversizeRequestsAreRefused(t *testing.T) {
 	}
 	m := FromStructs(rows, "host")
 	refuses(t, "at most", func() { m.Across("host") }, func() { m.Plot("host", "x").LabelPoints().Figure() })
+}
+
+func TestASweepRefusesARecordingWithASkippedRow(t *testing.T) {
+	path := writeFile(t, "s.csv", "# recorded: 600s\nid,pause_ms\n1,12\n2,140\n#3,9000\n4,35\n")
+	refuses(t, "#3,9000", func() { Sweep("pause=file("+path+")", "trials=5") },
+		func() { SweepFamily(&locks.Family, "algorithm=plain", "pause=file("+path+")", "runs=1") })
+	refuses(t, "is JSON", func() { Sweep("pause=file(" + writeFile(t, "p.json", `[{"pause_ms": 1}]`) + ")") })
 }

@@ -18,6 +18,7 @@ import (
 type Omission struct {
 	What, Remedy string
 	Longest      time.Duration
+	IsRow        bool
 }
 
 // Tight is a gap between two stops that is too short for a renewal to get through.

@@ -27,7 +27,7 @@ func (t *sheet) suspects(used *column) []Omission {
 		o.Longest = arith.Plus(o.Longest, length)
 		if length > longest[s.Cause] {
 			longest[s.Cause] = length
-			o.What, o.Remedy = t.name+": "+s.Problem(), s.Remedy()
+			o.What, o.Remedy, o.IsRow = t.name+": "+s.Problem(), s.Remedy(), true
 		}
 	}
 	return sliceutil.Where(byCause[:], func(o Omission) bool { return o.Longest > 0 })

@@ -7,6 +7,7 @@ import (
 
 	"fence/internal/input/duration"
 	"fence/internal/input/timestamp"
+	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -20,6 +21,8 @@ const (
 const separators = ",;\t|"
 
 var separatorNames = []string{"commas", "semicolons", "tabs", "vertical bars"}
+
+var startsAsJSON = lazyregexp.New(`^\s*(\[\s*)?\{\s*"`)
 
 // preface finds out how lines end, and reads those that say how to read the others.
 func (t *Reader) preface() (err error) {
@@ -83,7 +86,9 @@ func (s *scanner) lineEnd() string {
 // header reads the names, and what is above them.
 func (t *Reader) header() (err error) {
 	s := &t.in
-	s.skipBlank()
+	if s.skipBlank(); startsAsJSON.MatchString(s.text[:min(len(s.text), 100)]) {
+		return s.fault(0, -1, "the input is JSON; save the table as CSV")
+	}
 	var sample []Row
 	if s.Exact || s.Header != nil {
 		s.separate(cmp.Or(s.Comma, ','))
