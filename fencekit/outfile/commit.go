@@ -91,7 +91,7 @@ func (m *moved) keep(last bool) error {
 	if info.IsDir() { // it was none when the file was begun
 		return ErrFolder
 	}
-	to, err := m.tracker.openBeside(m.path, info.Mode().Perm())
+	to, err := m.tracker.openBeside(m.path, replaced, info.Mode().Perm())
 	if err != nil {
 		return err
 	}

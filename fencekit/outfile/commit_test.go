@@ -57,7 +57,7 @@ func TestAProcessThatDiesInACommit(t *testing.T) {
 	left := tree(t, dir)
 	parts := 0
 	for name := range left {
-		if strings.HasPrefix(name, ".") && strings.HasSuffix(name, ".part") {
+		if strings.HasPrefix(name, ".") && (strings.HasSuffix(name, unfinished) || strings.HasSuffix(name, replaced)) {
 			parts++
 			delete(left, name)
 		}
@@ -69,7 +69,7 @@ func TestAProcessThatDiesInACommit(t *testing.T) {
 	for _, name := range []string{"a", "b", "c"} {
 		ok(t, create(t, filepath.Join(dir, name), "newer").Commit())
 	}
-	if after := tree(t, dir); len(after) != 7 || after["b"] != "640 newer" {
+	if after := tree(t, dir); len(after) != 5 || after["b"] != "640 newer" {
 		t.Errorf("a second run: got %q", after)
 	}
 }

@@ -74,7 +74,7 @@ func (t *Tracker) create(name string, regular bool) (*File, error) {
 
 // begin opens a file beside its place, with the permissions that the process gives to new files.
 func (f *File) begin() (err error) {
-	f.file, err = f.tracker.openBeside(f.path, 0o666)
+	f.file, err = f.tracker.openBeside(f.path, unfinished, 0o666)
 	if err == nil {
 		f.temp = f.file.Name()
 	}
@@ -95,7 +95,7 @@ func (f *File) replace(mode fs.FileMode) error {
 		return err
 	}
 	// The mode is given here already, so that what is private is so from the first byte on.
-	if f.file, err = f.tracker.openBeside(f.path, mode); err != nil {
+	if f.file, err = f.tracker.openBeside(f.path, unfinished, mode); err != nil {
 		return err
 	}
 	f.temp = f.file.Name()

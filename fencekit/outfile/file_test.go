@@ -8,6 +8,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -251,4 +252,29 @@ func TestTwoOfOneName(t *testing.T) {
 	ok(t, b.Commit())
 	ok(t, a.Commit())
 	same(t, "x", tree(t, filepath.Dir(path)), map[string]string{"x": fresh(t) + " a"})
+}
+
+func TestTheUnfinishedFilesOfDeadProcessesAreRemoved(t *testing.T) {
+	dir := t.TempDir()
+	const dead = 1<<31 - 2
+	isKept := map[string]bool{
+		fmt.Sprintf(".a.csv.%s-%d-0.part", host(), dead):        runtime.GOOS == "windows" || runtime.GOOS == "js",
+		fmt.Sprintf(".a.csv.%s-%d-0.part", host(), os.Getpid()): true,
+		fmt.Sprintf(".a.csv.%s-%d-0.old", host(), dead):         true,
+		fmt.Sprintf(".a.csv.%s-%d-0.part.txt", host(), dead):    true,
+		fmt.Sprintf(".a.csv.elsewhere-%d-0.part", dead):         true,
+	}
+	for name := range isKept {
+		if err := os.WriteFile(filepath.Join(dir, name), nil, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := WriteFile(filepath.Join(dir, "b.csv"), nil); err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range isKept {
+		if _, err := os.Stat(filepath.Join(dir, name)); (err == nil) != want {
+			t.Errorf("%s: want it kept: %v; got %v", name, want, err)
+		}
+	}
 }

@@ -36,7 +36,7 @@ func (t *Tracker) CreateFolder(name string) (*Folder, error) {
 	if err != nil {
 		return nil, failed(name, at, err)
 	}
-	temp, err := t.beside(at, path, func(temp string) error { return os.Mkdir(temp, 0o777) })
+	temp, err := t.beside(at, path, unfinished, func(temp string) error { return os.Mkdir(temp, 0o777) })
 	if err != nil {
 		return nil, failed(name, name, err)
 	}

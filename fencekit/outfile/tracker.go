@@ -56,9 +56,12 @@ func (t *Tracker) Abort() {
 // isStopped says whether all has been thrown away. The caller holds moving.
 func (t *Tracker) isStopped() bool { return t != nil && t.stopped }
 
+// These end the name of an unfinished file, and that of the copy of a replaced one, which may be its only copy.
+const unfinished, replaced = ".part", ".old"
+
 // openBeside makes a file beside another.
-func (t *Tracker) openBeside(path string, mode fs.FileMode) (file *os.File, err error) {
-	_, err = t.beside(filepath.Dir(path), path, func(temp string) error {
+func (t *Tracker) openBeside(path, suffix string, mode fs.FileMode) (file *os.File, err error) {
+	_, err = t.beside(filepath.Dir(path), path, suffix, func(temp string) error {
 		file, err = os.OpenFile(temp, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 		return err
 	})
@@ -67,14 +70,15 @@ func (t *Tracker) openBeside(path string, mode fs.FileMode) (file *os.File, err 
 
 // beside makes something under a new name in a folder, and keeps it in mind. What a process of the same number has left
 // behind is not touched.
-func (t *Tracker) beside(folder, path string, make func(temp string) error) (string, error) {
+func (t *Tracker) beside(folder, path, suffix string, make func(temp string) error) (string, error) {
 	moving.Lock()
 	defer moving.Unlock()
 	if t.isStopped() {
 		return "", ErrStopped
 	}
+	removeLeftovers(folder)
 	for n := 0; ; n++ {
-		temp := filepath.Join(folder, fmt.Sprintf(".%s.%d-%d.part", filepath.Base(path), os.Getpid(), n))
+		temp := filepath.Join(folder, fmt.Sprintf(".%s.%s-%d-%d%s", filepath.Base(path), host(), os.Getpid(), n, suffix))
 		err := make(temp)
 		if errors.Is(err, fs.ErrExist) {
 			continue
