@@ -35,6 +35,8 @@ type Drill struct {
 	// Start starts a temporary lock service. If it is nil, the one at URL is used, and never restarted.
 	Start func(context.Context) (*servers.Server, error)
 	URL   string
+	// StartOpen, if it is set, replaces Start for a program that sends no password to Redis in the rehearsal.
+	StartOpen func(context.Context) (*servers.Server, error)
 
 	Lease    time.Duration // as the program takes it; the waits follow from it
 	Faults   []Fault
@@ -72,7 +74,13 @@ func (d Drill) Run(ctx context.Context) (results []*Result, err error) {
 	first := &bench{Drill: &d, folder: folder.Path}
 	defer first.close()
 	rehearsal := &Result{Fault: None, Run: 1}
-	if err := first.fill(ctx, rehearsal); err != nil {
+	err = first.fill(ctx, rehearsal)
+	if errors.Is(err, errNoPassword) {
+		first.close()
+		first.server, d.Start, d.StartOpen = nil, d.StartOpen, nil
+		err = first.fill(ctx, rehearsal)
+	}
+	if err != nil {
 		return nil, err
 	}
 	if rehearsal.Outcome != TwoHeld {

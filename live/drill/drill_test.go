@@ -1,6 +1,7 @@
 package drill
 
 import (
+	"context"
 	"os"
 	"runtime"
 	"slices"
@@ -49,6 +50,25 @@ func TestRunLeavesNoGoroutineDescriptorOrChild(t *testing.T) {
 	for after := count(); after[0] > before[0] || after[1] > before[1]; after = count() {
 		if time.Sleep(20 * time.Millisecond); time.Since(began) > 20*time.Second {
 			t.Fatalf("goroutines and descriptors: %v before, %v after", before, after)
+		}
+	}
+}
+
+func TestRedisKeepsItsPasswordIfTheProgramSendsIt(t *testing.T) {
+	const acquire = ` -h 127.0.0.1 -p "${LOCK_ADDRESS#*:}" set "$LOCK_NAME" x nx)" = OK ] && echo acquired && sleep 600`
+	for login, wantsOpen := range map[string]bool{
+		`p=${LOCK_URL#redis://:}; export REDISCLI_AUTH=${p%@*}`: false,
+		`true`: true,
+	} {
+		isOpen := false
+		d := Drill{Command: []string{"sh", "-c", login + `; [ "$(redis-cli` + acquire}, Start: servers.Redis,
+			Lease: 300 * time.Millisecond, Patience: time.Minute}
+		d.StartOpen = func(ctx context.Context) (*servers.Server, error) {
+			isOpen = true
+			return servers.OpenRedis(ctx)
+		}
+		if _, err := d.Run(t.Context()); err != nil || isOpen != wantsOpen {
+			t.Errorf("%s: Redis is open: %v; %v", login, isOpen, err)
 		}
 	}
 }

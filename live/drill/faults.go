@@ -120,12 +120,19 @@ func (r *run) enterRival() error {
 		"copies must be able to run side by side", r.Patience, r.b.quote())
 }
 
+var errNoPassword = errors.New("the program does not send the password in LOCK_URL")
+
 // contest lets a get the lock, and b wait for it.
 func (r *run) contest() error {
 	if err := r.enter(&r.a, "A", 0); err != nil {
 		return err
 	}
-	if r.await(r.Patience, func() bool { return r.a.hasAcquired() || r.a.hasEnded() }); !r.a.hasAcquired() {
+	needsOpen := func() bool { return r.StartOpen != nil && r.a.traffic().lacksPassword }
+	r.await(r.Patience, func() bool { return r.a.hasAcquired() || r.a.hasEnded() || needsOpen() })
+	if needsOpen() {
+		return errNoPassword
+	}
+	if !r.a.hasAcquired() {
 		return r.a.whyNotAcquired()
 	}
 	if r.a.traffic().requests == 0 {

@@ -27,6 +27,7 @@ type traffic struct {
 	requests, marked int
 	asked            time.Time // the first that was marked
 	sprung           time.Time // when the trap did
+	lacksPassword    bool      // Redis has refused a request for want of one
 }
 
 func newProxy(service, mark string) (*proxy, error) {
@@ -110,6 +111,9 @@ func (p *proxy) pass(chunk []byte, isRequest bool) {
 	defer p.mu.Unlock()
 	for p.holding {
 		p.changed.Wait()
+	}
+	if !isRequest && bytes.Contains(chunk, []byte("-NOAUTH ")) {
+		p.seen.lacksPassword = true
 	}
 	if !isRequest || len(chunk) == 0 {
 		return

@@ -40,7 +40,7 @@ type drillCommand struct {
 // temporaryServices start what a drill can run on.
 var temporaryServices = map[string]func(context.Context) (*servers.Server, error){
 	"etcd":     servers.Etcd,
-	"redis":    servers.OpenRedis,
+	"redis":    servers.Redis,
 	"postgres": func(ctx context.Context) (*servers.Server, error) { return servers.Postgres(ctx) },
 }
 
@@ -196,6 +196,9 @@ func (d *drillCommand) prepare(ctx context.Context) (err error) {
 	} else {
 		if d.service == "postgres" {
 			servers.UnsetPGVariables()
+		}
+		if d.service == "redis" {
+			d.StartOpen = servers.OpenRedis
 		}
 		d.Start = func(ctx context.Context) (*servers.Server, error) {
 			s, err := start(ctx)
