@@ -1,6 +1,6 @@
 # JupyterLab with the Go kernel and the notebooks of this module:
 #
-#   docker build -t fence . && docker run -p 8888:8888 fence
+#   docker build -t fence . && docker run -p 127.0.0.1:8888:8888 fence
 #
 # Then open the address with the token that the log prints.
 # docs/reference/installing.md has the rest. Where the network needs a Go
@@ -20,9 +20,9 @@ RUN printf '%s\n' 'path-exclude=/usr/share/nodejs/*' 'path-include=/usr/share/no
 RUN useradd --create-home --uid 1000 --shell /bin/bash fence && install -d -o fence -g fence /fence
 
 # Lab without its news, its shop of extensions and its language servers, none of which works without a network; and
-# where and for whom it serves.
+# where and for whom it serves, and which tags its HTML export keeps.
 COPY scripts/container/page_config.json /etc/jupyter/labconfig/
-COPY scripts/container/jupyter_server_config.py /etc/jupyter/
+COPY scripts/container/jupyter_server_config.py cmd/fence/internal/lab/jupyter_config.py /etc/jupyter/
 
 WORKDIR /fence
 COPY --chown=fence:fence . .

@@ -17,8 +17,8 @@ func Command(a *cli.App) *cobra.Command {
 		Use:   "lab [FOLDER|NOTEBOOK]",
 		Short: "Open notebooks in Jupyter, with a Go kernel and examples",
 		Long: `Lab starts Jupyter in a folder, with a Go kernel whose cells can import every Fence package. It copies
-the example notebooks and their data into examples/ in that folder, and never overwrites a file. Jupyter listens on
-this machine only, and requires the token in the printed URL. Ctrl-C stops it.
+the example notebooks and their data into examples/ in that folder, and updates those that you have not edited.
+Jupyter listens on this machine only, and requires the token in the printed URL. Ctrl-C stops it.
 
 Lab needs Go and Jupyter. If Jupyter is missing, lab offers to install it into your cache folder, with micromamba,
 conda or pip. The first start builds the kernel in the cache. That takes a few minutes and needs network access.

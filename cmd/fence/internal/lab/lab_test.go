@@ -102,6 +102,60 @@ func TestExamplesOverwriteNothing(t *testing.T) {
 	}
 }
 
+func TestAnUpgradeReplacesOnlyUneditedExamples(t *testing.T) {
+	dir := t.TempDir()
+	notebook := func(source, rest string) string {
+		return `{"cells": [{"cell_type": "code", "source": ` + source + rest + `}]}`
+	}
+	const run = `, "execution_count": 1, "outputs": [{}], "metadata": {"scrolled": true}}, {"source": []`
+	old := notebook(`["a\n", "b"]`, "")
+	digests := ""
+	files := []struct {
+		name, copied, now string
+		isReplaced        bool
+	}{
+		{"00-start.ipynb", old, notebook(`"a\nb"`, run), true},
+		{"01-postures.ipynb", old, notebook(`"a\nc"`, ""), false},
+		{"02-sources.ipynb", old, notebook(`"a\nb"`, `, "metadata": {"tags": ["mine"]}`), false},
+		{"docs/guide/study.md", "old", "old", true},
+		{"data/pauses.csv", "old", "edited", false},
+	}
+	for _, f := range files {
+		write(t, filepath.Join(dir, f.name), f.now)
+		digests += digestLine(f.name, []byte(f.copied))
+	}
+	write(t, filepath.Join(dir, digestsFile), digests)
+	current, _ := examples.ReadFile("examples/03-margin.ipynb")
+	withOutputs := strings.ReplaceAll(string(current), `"outputs": []`, `"outputs": [{}]`)
+	if _, err := addExamples(dir); err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range files {
+		if text, _ := os.ReadFile(filepath.Join(dir, f.name)); (string(text) != f.now) != f.isReplaced {
+			t.Errorf("%s has %.40q", f.name, text)
+		}
+	}
+	write(t, filepath.Join(dir, "03-margin.ipynb"), withOutputs)
+	if written, err := addExamples(dir); written != 0 || err != nil {
+		t.Errorf("the same version has replaced %d files; %v", written, err)
+	}
+}
+
+func TestTheExamplesOfTheLastReleaseAreKnown(t *testing.T) {
+	dir := t.TempDir()
+	old, err := os.ReadFile("testdata/00-start-0.10.0.ipynb")
+	if err != nil {
+		t.Fatal(err)
+	}
+	write(t, filepath.Join(dir, "00-start.ipynb"), string(old))
+	if _, err := addExamples(dir); err != nil {
+		t.Fatal(err)
+	}
+	if now, _ := os.ReadFile(filepath.Join(dir, "00-start.ipynb")); string(now) == string(old) {
+		t.Error("the notebook has not been replaced")
+	}
+}
+
 func TestLinksAndDataOfExamplesAreThere(t *testing.T) {
 	dir := t.TempDir()
 	if _, err := addExamples(dir); err != nil {

@@ -14,7 +14,6 @@ import (
 	"slices"
 	"strings"
 
-	"fence"
 	"fence/fencekit/frame"
 	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
@@ -120,7 +119,7 @@ func exampleNames() []string {
 	return sliceutil.Map(entries, fs.DirEntry.Name)
 }
 
-// prepare makes the folder, and puts there the examples that it lacks.
+// prepare makes the folder, and brings its examples up to date.
 func (l *lab) prepare(p place) error {
 	if p.root == p.checkout {
 		return nil
@@ -128,41 +127,16 @@ func (l *lab) prepare(p place) error {
 	if err := os.MkdirAll(p.root, 0o777); err != nil {
 		return err
 	}
-	added, err := addExamples(p.examples)
+	written, err := addExamples(p.examples)
 	switch {
 	case err != nil && !isThere(cmp.Or(p.notebook, p.root)):
 		return fmt.Errorf("the examples cannot be written: %w", err)
 	case err != nil: // the user's own notebooks do not need them
 		l.say("the examples cannot be written: %v", err)
-	case added > 0:
-		l.say("added %s to the examples in %s", frame.Counted(added, "file"), p.examples)
+	case written > 0:
+		l.say("wrote %s of the examples in %s", frame.Counted(written, "file"), p.examples)
 	}
 	return nil
-}
-
-// addExamples writes the notebooks, their data and the pages that they link to, and returns how many files were new.
-func addExamples(dir string) (added int, err error) {
-	add := func(from fs.FS, top, to string) error {
-		return fs.WalkDir(from, top, func(name string, d fs.DirEntry, err error) error {
-			if err != nil || d.IsDir() || path.Ext(name) == ".go" {
-				return err
-			}
-			content, err := fs.ReadFile(from, name)
-			if err != nil {
-				return err
-			}
-			if path.Ext(name) == ".md" {
-				content = relinked(name, content)
-			}
-			isNew, err := writeNew(filepath.Join(dir, to, strings.TrimPrefix(name, top)), content)
-			if isNew {
-				added++
-			}
-			return err
-		})
-	}
-	err = cmp.Or(add(examples, "examples", ""), add(fence.Sources, "data", "data"), add(fence.Sources, "docs", "docs"))
-	return added, err
 }
 
 var linkUpwards = lazyregexp.New(`!?\[([^][]*)\]\(((?:\.\./)+)([^)]*)\)`)

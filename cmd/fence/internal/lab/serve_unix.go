@@ -5,6 +5,7 @@ package lab
 import (
 	"cmp"
 	"crypto/rand"
+	_ "embed" // Jupyter's configuration
 	"fmt"
 	"net"
 	"net/url"
@@ -41,6 +42,9 @@ var labSettings = map[string]string{
 	"apputils-extension/notification": `{"fetchNews": "false", "checkForUpdates": false}`,
 }
 
+//go:embed jupyter_config.py
+var jupyterConfig []byte
+
 // serve replaces this process by Jupyter, which so gets the signals and gives the exit code.
 func (l *lab) serve(jupyter string, p place) error {
 	port, err := freePort(l.Port)
@@ -52,6 +56,9 @@ func (l *lab) serve(jupyter string, p place) error {
 		if _, err := writeNew(file, []byte(content)); err != nil {
 			return err
 		}
+	}
+	if err := replace(filepath.Join(l.home, "config", "jupyter_config.py"), jupyterConfig); err != nil {
+		return err
 	}
 	runtimeDir, err := runtimeFolder(l.home)
 	if err != nil {
