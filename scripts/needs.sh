@@ -6,7 +6,7 @@
 #         jupyter (a server, and nbconvert), jupyterlab, buildah, mmdebstrap, dpkg-deb, help2man, zip, spin,
 #         ns3 (the headers of its core), etcd, redis-server, postgres, flake8, mypy,
 #         redis-py (with its types), etcdctl, poppler (pdffonts, pdftotext and pdftoppm),
-#         jupyter-clients (jupyter console, papermill and jupyter_kernel_test), qemu (for arm64 programs),
+#         jupyter-clients (jupyter console, papermill, jupyter_kernel_test and OpenSSH), qemu (for arm64 programs),
 #         voila (with jupyterlab_widgets and ipywidgets)
 set -euo pipefail
 own=$(cd "${BASH_SOURCE[0]%/*}/.." && pwd)/out/_jupyterlab # Debian 12 has no JupyterLab, so the tests get their own
@@ -23,7 +23,7 @@ has() {
     jupyter) command -v jupyter >/dev/null && jupyter nbconvert --version >/dev/null 2>&1 &&
       { command -v jupyter-notebook || command -v jupyter-lab; } >/dev/null ;;
     jupyterlab) command -v jupyter-lab >/dev/null || [[ -x $own/bin/jupyter-lab ]] ;;
-    jupyter-clients) [[ -x $clients/bin/papermill ]] ;;
+    jupyter-clients) [[ -x $clients/bin/papermill && -x $clients/bin/sshd ]] ;;
     voila) [[ -x $voila/bin/voila ]] ;;
     postgres) compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || command -v postgres >/dev/null ;;
     poppler) command -v pdffonts >/dev/null ;;
@@ -90,7 +90,7 @@ fi
 if [[ $missing == *jupyter-clients* ]]; then
   command -v micromamba >/dev/null || fail "install micromamba, which fetches Jupyter's clients"
   mkdir -p "${clients%/*}"
-  micromamba create -q -y -p "$clients" -c conda-forge jupyter_console papermill jupyter_kernel_test pexpect >/dev/null
+  micromamba create -q -y -p "$clients" -c conda-forge jupyter_console papermill jupyter_kernel_test pexpect openssh >/dev/null
 fi
 if [[ $missing == *voila* ]]; then
   command -v micromamba >/dev/null || fail "install micromamba, which fetches Voilà"

@@ -69,13 +69,13 @@ func findExports(goCommand func(args ...string) *exec.Cmd, dir cellFiles, paths 
 			Module struct {
 				Path    string
 				Main    bool
-				Replace *struct{}
+				Replace *struct{ Version string } // a folder has none
 			}
 		}
 		if listed.Decode(&p) != nil {
 			break
 		}
-		if p.Module.Path == module || !p.Module.Main && p.Module.Replace == nil {
+		if p.Module.Path == module || !p.Module.Main && (p.Module.Replace == nil || p.Module.Replace.Version != "") {
 			exports[p.ImportPath] = p.Export
 		} else {
 			editable[p.ImportPath], own[p.ImportPath] = p.Export, p.Package

@@ -125,7 +125,7 @@ func TestTheRelay(t *testing.T) {
 	outerFile, innerFile := filepath.Join(dir, "outer"), filepath.Join(dir, "inner")
 	must(0, os.WriteFile(outerFile, must(json.Marshal(outer)), 0o600))
 	q := &queue{files: cellFiles(dir), programs: cells, library: &library{files: cellFiles(dir)}}
-	must(0, startRelay(outerFile, innerFile, q, func() {}))
+	must(0, startRelay(outerFile, innerFile, q, func() {}, func() {}))
 	var inner connection
 	must(0, json.Unmarshal(must(os.ReadFile(innerFile)), &inner))
 	behind := func(port int) zmq4.Socket {
@@ -167,7 +167,7 @@ func TestTheRelay(t *testing.T) {
 	must(0, page.Send(outer.message(nil, "fence_request", []byte("{}"), request{Program: name, Step: []byte("17")})))
 	receives(page, `{"alive":true,"html":"17"}`)
 
-	must(0, page.Send(outer.message(nil, "execute_request", []byte("{}"), map[string]string{"code": "!a cell"})))
+	must(0, page.Send(outer.message(nil, "execute_request", []byte("{}"), map[string]string{"code": "%a cell"})))
 	cell := inner.read(receives(gonb, "a cell"))
 	must(0, pageInput.Send(outer.message(nil, "input_reply", []byte("{}"), "connected")))
 	receives(gonbInput, "connected")

@@ -54,12 +54,13 @@ func linkRunner(goPath, source string, settings []string) error {
 	var old runner
 	_ = b.files.readJSON(descriptionFile, &old) // the first start finds none
 	if _, err := os.Stat(b.files.path(old.Digest)); err == nil && old.Kernel == r.Kernel && old.Sources.AreUnchanged() {
-		return nil
-	}
-	if err := enterWorkspace(b.files, source, settings); err != nil {
+		r = old
+		if !r.Sources.Restamp() {
+			return nil
+		}
+	} else if err := enterWorkspace(b.files, source, settings); err != nil {
 		return err
-	}
-	if err := r.link(b); err != nil {
+	} else if err := r.link(b); err != nil {
 		return err
 	}
 	description, _ := json.Marshal(r) // texts cannot fail
@@ -117,6 +118,7 @@ func (r runner) build(b builder, exports map[string]string) error {
 	if err := b.files.write("main.go", cells.RunnerSource(linked)); err != nil {
 		return err
 	}
+	defer os.Remove(b.files.path("main.go")) // in a checkout, gofmt would find it
 	build := b.command("build", "-o", b.files.path(runnerFile))
 	build.Stderr = os.Stderr
 	if err := build.Run(); err != nil {

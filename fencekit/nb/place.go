@@ -56,14 +56,14 @@ func (k kernel) display(b bundle, id string) error {
 	if page, ok := b.data[htmlText].(string); ok && !b.foreign && mayBeTypeset(page) {
 		data[htmlText] = `<div class="` + display.NoMathJax + `">` + page + "</div>"
 	}
+	cellhooks.FlushOutput()
 	gonbui.SendData(&protocol.DisplayData{Data: data, Metadata: b.meta, DisplayID: id})
 	return gonbui.Error()
 }
 
 // mayBeTypeset reports whether MathJax may find a formula in a page. It skips frames and precomputed sliders.
 func mayBeTypeset(page string) bool {
-	return display.HasMathDelimiter(page) && !strings.HasPrefix(page, "<iframe") &&
-		!strings.HasPrefix(page, liveStart) && !sliderhtml.IsWrapped([]byte(page))
+	return display.HasMathDelimiter(page) && !strings.HasPrefix(page, "<iframe") && !sliderhtml.IsWrapped([]byte(page))
 }
 
 func (kernel) sync() { gonbui.Sync() }

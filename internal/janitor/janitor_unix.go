@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"strings"
 	"syscall"
 )
 
@@ -23,8 +24,9 @@ func Start(folder string) (*Janitor, error) {
 		return nil, err
 	}
 	defer r.Close()
-	sh := exec.Command("/bin/sh", "-c", `trap "" HUP INT TERM; echo; read line; command -p rm -rf "$1"; kill -s KILL 0`,
-		"fence-janitor", folder)
+	const script = `trap "" HUP INT TERM; echo; while IFS= read -r line; do set -- "$@" "$line"; done
+		command -p rm -rf -- "$@"; kill -s KILL 0`
+	sh := exec.Command("/bin/sh", "-c", script, "fence-janitor", folder)
 	sh.Stdin, sh.SysProcAttr = r, &syscall.SysProcAttr{Setpgid: true}
 	ready, err := sh.StdoutPipe()
 	if err == nil {
@@ -39,6 +41,13 @@ func Start(folder string) (*Janitor, error) {
 		return nil, fmt.Errorf("starting a shell: %w", err)
 	}
 	return &Janitor{sh.Process.Pid, w}, nil
+}
+
+// AddFolder names a further folder to remove. It ignores a name with a line break, which the shell would read as two.
+func (j *Janitor) AddFolder(folder string) {
+	if folder != "" && !strings.Contains(folder, "\n") {
+		fmt.Fprintln(j.Lifeline, folder)
+	}
 }
 
 // Adopt makes a command, which has not started yet, one of the group.

@@ -38,42 +38,46 @@ func (s *session) wantWarnings(code string, want ...[]string) {
 	}
 }
 
-func TestADroppedErrorGetsOneWarning(t *testing.T) {
+// wantFailures checks that a cell runs to its end, and then fails with one line for each list of parts.
+func (s *session) wantFailures(code string, want ...[]string) {
+	s.t.Helper()
+	a := s.ask(false, "execute_request", map[string]any{"code": code + "\nfmt.Println(`the end`)"})
+	value, _ := a.Content["evalue"].(string)
+	got := strings.Split(value, "\n")
+	if a.Content["status"] != "error" || len(got) != len(want) || !strings.Contains(a.Text, "the end") {
+		s.t.Fatalf("%s\nends with %v and shows %q, want %q", code, a.Content, a.Text, want)
+	}
+	for i, parts := range want {
+		if slices.ContainsFunc(parts, func(part string) bool { return !strings.Contains(got[i], part) }) {
+			s.t.Errorf("%s\nfails with %q, want %q", code, got[i], parts)
+		}
+	}
+}
+
+func TestADroppedErrorFailsItsCellAtTheEnd(t *testing.T) {
 	t.Parallel()
 	s := startSession(t)
-	s.wantWarnings("t := study.Sweep(`postures=check`, `trials=5`)\n" +
+	s.run(cellCase{code: "t := study.Sweep(`postures=check`, `trials=5`)\n" +
 		"func fail(n int) (int, error) { return n, fmt.Errorf(`number %d`, n) }\n" +
-		"func careless() {\n\tfail(1)\n}")
-	s.wantWarnings("t.Frame().WriteFile(`out.xlsx`)\nt.Frame().\n\tWriteFile(`out.csv`)\nt.Len()",
+		"func careless() {\n\tfail(1)\n}"})
+	s.wantFailures("t.Frame().WriteFile(`out.xlsx`)\nt.Frame().\n\tWriteFile(`out.csv`)\nt.Len()",
 		[]string{"line 1: ", "out.xlsx"})
-	s.wantWarnings(`for i := range 3 { fail(i + 2); careless() }
+	s.wantFailures(`for i := range 3 { fail(i + 2); careless() }
 		_, _ = fail(5)
 		defer fail(6)
 		if fail(7); true { fmt.Fprint((*os.File)(nil), "x") }
 		os.Mkdir("d", 0o777); os.Mkdir("d", 0o777); os.Remove("missing")
 		os.Mkdir("out.csv", 0o777)
-		later := func() { strconv.Atoi("x") }
-		"done"`,
+		later := func() { strconv.Atoi("x") }`,
 		[]string{"line 1: ", "number 2"}, []string{"cell [1], line 4: ", "number 1"}, []string{"line 4: ", "number 7"},
 		[]string{"line 6: ", "out.csv"})
-	s.wantWarnings("%%\nlater()\nfail(8)", []string{"cell [3], line 7: ", "Atoi"}, []string{"line 3: ", "number 8"})
-	s.wantWarnings("func typedNil() error { var e *os.PathError; return e }\ntypedNil()\n1", []string{"line 2: "})
-	s.wantWarnings("func handle(any) error { return nil }\n" +
-		"func safe() { defer func() { if handle(recover()); true {} }(); panic(1) }\nsafe()")
-}
-
-func TestTheLatestCommandSetsTheFolderAndTheEnvironment(t *testing.T) {
-	t.Parallel()
-	s := startSession(t)
-	const show = "dir, _ := os.Getwd()\nfilepath.Base(dir) + ` ` + os.Getenv(`LEASE`) + ` ` + os.Getenv(`MARGIN`)"
-	setup := "%cd " + s.dir + "/first\n%env LEASE=3s\n%env MARGIN 1s"
-	s.wantWarnings("!mkdir first second\n" + setup)
-	s.wantWarnings("os.Chdir(`../second`); os.Setenv(`LEASE`, `9s`); os.Unsetenv(`MARGIN`)")
-	s.run(cellCase{code: "%cd missing", fails: true}, cellCase{code: show, shows: "second 9s", not: "1s"})
-	s.wantWarnings("!echo $LEASE\n!ls", []string{"second", "$LEASE"})
-	s.wantWarnings("%%bash\necho ${MARGIN}", []string{"second", "$MARGIN"})
-	s.wantWarnings("!*ls")
-	s.run(cellCase{code: "!basename $PWD; echo $LEASE", shows: "first\n3s"})
-	s.wantWarnings(setup + "\n!echo $LEASE")
-	s.run(cellCase{code: show, shows: "first 3s 1s"})
+	s.wantFailures("%%\nlater()\nfail(8)", []string{"cell [3], line 7: ", "Atoi"}, []string{"line 3: ", "number 8"})
+	s.wantFailures("func typedNil() error { var e *os.PathError; return e }\ntypedNil()", []string{"line 2: "})
+	s.run([]cellCase{
+		{code: "func handle(any) error { return nil }\n" +
+			"func safe() { defer func() { if handle(recover()); true {} }(); panic(1) }\nsafe()"},
+		{code: "fail(9)\n6 * 7", fails: true, shows: "42"},
+		{code: "fail(9)\nos.Exit(0)", fails: true, shows: "number 9"},
+		{code: "t.Len()\nt.Select(`abrt`).Len()", fails: true, shows: "line 2: t.Select"},
+	}...)
 }

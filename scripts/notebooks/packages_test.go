@@ -106,18 +106,58 @@ func TestAPackagesStateAndConstants(t *testing.T) {
 	t.Parallel()
 	s := startSession(t)
 	s.writePackage("lib", `import "lib/deep"; type Run struct{ Kind deep.Kind }
-		func New() Run { return Run{deep.Fence} }; func Call() { deep.Call() }`)
-	s.writePackage("lib/deep", `type Kind int; const (Check Kind = iota; Fence); var calls int; func Call() { calls++ }`)
+		func New() Run { return Run{deep.Fence} }; func Call() { deep.Call() }; func Calls() int { return deep.Calls() }`)
+	s.writePackage("lib/deep", `type Kind int; const (Check Kind = iota; Fence); var calls int
+		func Call() { calls++ }; func Calls() int { return calls }`)
 	s.run([]cellCase{
 		{code: "import `lib`\nrun := lib.New()\nfunc call() { lib.Call() }", not: "calls"},
-		{code: "lib.Call()", shows: "may change deep.calls"},
-		{code: "call()", shows: "may change deep.calls"},
+		{code: "lib.Call()", not: "calls"},
+		{code: "call()", not: "calls"},
+		{code: "lib.Calls() + 40", shows: "42"},
 		{code: "run.Kind", shows: "1", not: "calls"},
 	}...)
-	s.writePackage("lib/deep", "type Kind int; const (Check Kind = iota; Fence; Other); func Call() {}")
-	s.run(cellCase{code: "run.Kind", shows: "1"})
-	s.writePackage("lib/deep", "type Kind int; const (None Kind = iota; Check; Fence); func Call() {}")
+	s.writePackage("lib/deep", "type Kind int; const (Check Kind = iota; Fence; Other); var calls int\n"+
+		"func Call() { calls++ }; func Calls() int { return calls }")
+	s.run(cellCase{code: "run.Kind", shows: "deep.calls has its initial value"},
+		cellCase{code: "lib.Calls() + 40", shows: "40", not: "calls"})
+	s.writePackage("lib/deep", "type Kind int; const (None Kind = iota; Check; Fence); func Call() {}\n"+
+		"func Calls() int { return 0 }")
 	s.run(cellCase{code: "run.Kind", fails: true, shows: "cannot use run"})
+}
+
+func TestAPackagesVariablesLastOrAreNamed(t *testing.T) {
+	t.Parallel()
+	s := startSession(t)
+	s.writePackage("lib", `import ("math/rand"; "sync")
+		type key struct{ n int }
+		var (slack int; seen = map[key]int{}; source = rand.New(rand.NewSource(1)); once sync.Once; hook func() int)
+		var (own = &key{}; alias = own)
+		var Next = func(n int) func() int { return func() int { n++; return n } }(0)
+		func SetSlack(n int) { slack = n }
+		func Slack() int { return slack }
+		func Draw() (int, int) { seen[key{1}]++; return seen[key{1}], source.Intn(100) }
+		func Lazy() int { once.Do(func() { n := slack; hook = func() int { return n } }); return hook() }
+		func HasHook() bool { return hook != nil }
+		func Raise() { own.n++ }
+		func Own() int { return own.n + alias.n }
+		func Wary() study.Option { return study.Posture("p", func(c study.Client) bool { return slack > 0 }) }`)
+	s.run([]cellCase{
+		{code: "import `lib`\nlib.SetSlack(7)\np := lib.Wary()"},
+		{code: "lib.Slack()", shows: "7"},
+		{code: "fmt.Println(lib.Draw())", shows: "1 81"},
+		{code: "fmt.Println(lib.Draw())", shows: "2 87"},
+		{code: "t := study.With(p).Sweep(`postures=p`, `trials=7`)"},
+		{code: "t.Lanes(1);"},
+		{code: "lib.Lazy()", shows: "7", not: "hook"},
+		{code: "lib.Lazy()", shows: "lib.hook began"},
+		{code: "lib.HasHook()", fails: true, shows: "lib.hook"},
+		{code: "lib.Next()", not: "Next"},
+		{code: "lib.Next()", shows: "lib.Next began"},
+		{code: "lib.Raise()"},
+		{code: "lib.Own()", fails: true, shows: "lib.alias"},
+		{code: "lib.SetSlack(0)"},
+		{code: "t.Lanes(1);", fails: true, shows: "has changed"},
+	}...)
 }
 
 func TestAModuleForANewerGoIsRefused(t *testing.T) {

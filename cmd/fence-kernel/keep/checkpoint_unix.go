@@ -56,6 +56,10 @@ type scanned struct {
 
 // checkpoint stores variables, and starts a new step. The other goroutines must be paused.
 func checkpoint(changed []*variable, mode codec.Mode) {
+	if digest := watchedDigest(); digest != stepDigest {
+		current.addEffect("a change to a variable of your package")
+		stepDigest = digest
+	}
 	var all []*scanned
 	for _, v := range changed {
 		graph := registry().Scan(v.value, mode)
@@ -174,7 +178,8 @@ func writeGroup(group []*scanned, mode codec.Mode) {
 	}
 }
 
-// writeFile writes a value file. An error goes to storeErr, which prevents the commit.
+// writeFile writes a value file. If that fails, it returns the variables' earlier file if they are unchanged, so that a
+// cell can read them on a full disk. Otherwise the error goes to storeErr, which prevents the commit.
 func writeFile(ids []string, graphs []*codec.Graph, mode codec.Mode) *store.File {
 	f, err := os.CreateTemp(filepath.Join(folder, store.ValuesFolder), "")
 	if err != nil {
@@ -184,8 +189,29 @@ func writeFile(ids []string, graphs []*codec.Graph, mode codec.Mode) *store.File
 	sum := crc32.NewIEEE()
 	needs, writeErr := registry().Write(io.MultiWriter(f, sum), graphs, mode)
 	size, seekErr := f.Seek(0, io.SeekCurrent)
-	storeErr = cmp.Or(storeErr, writeErr, seekErr, f.Close())
+	if err := cmp.Or(writeErr, seekErr, f.Close()); err != nil {
+		os.Remove(f.Name())
+		if old := unchangedFile(ids); old != nil {
+			return old
+		}
+		storeErr = cmp.Or(storeErr, err)
+	}
 	return &store.File{Name: filepath.Base(f.Name()), Size: size, Sum: sum.Sum32(), IDs: ids, Needs: needs}
+}
+
+// unchangedFile returns the file that already holds the current values of some variables, or nil.
+func unchangedFile(ids []string) *store.File {
+	if ids == nil || index().Entries[ids[0]].File == nil {
+		return nil
+	}
+	file := index().Entries[ids[0]].File
+	stored, _ := readFile(file, func(v *variable) bool { return index().Entries[v.id].File == file })
+	for _, id := range ids {
+		if !stored[id].IsValid() || registry().Digest(stored[id]) != registry().Digest(variables[id].value) {
+			return nil
+		}
+	}
+	return file
 }
 
 // assignRecipe decides how later cells get a group of which some variables cannot be stored.

@@ -14,17 +14,18 @@ import (
 	"sync"
 )
 
-// warnedPlaces holds the lines whose dropped errors have been reported.
-var warnedPlaces sync.Map
+// reportedPlaces holds the lines whose dropped errors have been reported.
+var reportedPlaces sync.Map
 
-// Dropped follows a call whose error the notebook ignores. It warns once for each line, if the error is not nil.
+// Dropped follows a call whose error the notebook ignores. If that is not nil, the cell goes on and then counts
+// as failed. Each line is reported once.
 func Dropped(callee string, err error) {
 	if err != nil {
-		warnOfDropped(callee, err)
+		reportDropped(callee, err)
 	}
 }
 
-func warnOfDropped(callee string, err error) {
+func reportDropped(callee string, err error) {
 	if isExpected(callee, err) || isMuted.Load() {
 		return
 	}
@@ -33,13 +34,13 @@ func warnOfDropped(callee string, err error) {
 		_, file, line, _ := runtime.Caller(2)
 		place = file + ":" + strconv.Itoa(line)
 	}
-	if _, isKnown := warnedPlaces.LoadOrStore(place, true); isKnown {
+	if _, isKnown := reportedPlaces.LoadOrStore(place, true); isKnown {
 		return
 	}
 	// The running cell is the file "cell", and an earlier one has a name such as "cell[3]".
 	place = strings.NewReplacer("cell:", "line ", "cell[", "cell [", "]:", "], line ").Replace(filepath.Base(place))
 	// Unlike err.Error(), fmt survives a nil pointer in err, or a method that panics.
-	Warn(fmt.Sprintf("%s: %s returned an error, which is ignored: %v", place, callee, err))
+	failLater(fmt.Sprintf("%s: %s returned an error: %v", place, callee, err))
 }
 
 // isExpected reports whether an error only says that the work of a call was done already.

@@ -4,15 +4,11 @@ package keep
 
 import (
 	"flag"
-	"log"
 	"maps"
-	"os"
 	"reflect"
-	"strconv"
 	"strings"
 
 	"fence/cmd/fence-kernel/internal/codec"
-	"fence/cmd/fence-kernel/internal/store"
 )
 
 // A Setting is a package-level Go variable, or a field of one, which every program initializes anew. It belongs to a
@@ -20,6 +16,9 @@ import (
 type Setting struct {
 	ID, Name string
 	Pointer  func() any
+	// Watched is true for a variable that the code of a user's package may change, and Used if the cell may run code
+	// that mentions it. See [collectWatched].
+	Watched, Used bool
 }
 
 // targetOf returns the address of the setting, or the zero Value if a pointer on the way to it is nil.
@@ -32,6 +31,7 @@ func targetOf(s Setting) (pointer reflect.Value) {
 var (
 	settingDigests = map[string]uint64{} // before the first statement, by ID
 	initialDigests = map[string]uint64{} // the same, before the stored values were applied
+	restDigests    = map[string]uint64{} // like settingDigests; see restDigest
 	flagsGiven     int
 )
 
@@ -58,8 +58,27 @@ func restoreSettings() {
 			Warn(s.Name + " has its initial value again: " + v.err.Error() + ".")
 			delete(index().Entries, s.ID)
 		}
-		settingDigests[s.ID] = registry().Digest(target)
 	}
+	for _, s := range program.Settings { // only now, since one may be a part of another
+		if target := targetOf(s); target.IsValid() {
+			settingDigests[s.ID], restDigests[s.ID] = registry().Digest(target), restDigest(s)
+		}
+	}
+	stepDigest = watchedDigest()
+}
+
+// restDigest returns the digest of a setting without those of its fields that are settings too, or 0 if there are none.
+func restDigest(s Setting) uint64 {
+	var parts []reflect.Value
+	for _, part := range program.Settings {
+		if target := targetOf(part); target.IsValid() && strings.HasPrefix(part.Name, s.Name+".") {
+			parts = append(parts, target)
+		}
+	}
+	if parts == nil {
+		return 0
+	}
+	return registry().Digest(targetOf(s), parts...)
 }
 
 // packageVersions returns the versions of the user's packages, and one for the changes that cells have made to the
@@ -68,17 +87,23 @@ func packageVersions() map[string]uint64 {
 	if len(program.Packages) == 0 {
 		return nil
 	}
+	versions := maps.Clone(program.Packages)
 	changes := uint64(1) // 0 would mean that the version is unknown
 	for _, s := range program.Settings {
 		initial, ok := initialDigests[s.ID]
-		if target := targetOf(s); ok && target.IsValid() && strings.Contains(s.Name, ".") {
+		switch target := targetOf(s); {
+		case !ok || !target.IsValid():
+		case s.Watched: // other programs watch other variables
+			versions[s.Name] = settingVersion(s)
+		case strings.Contains(s.Name, "."):
 			changes += registry().Digest(target) - initial
 		}
 	}
-	versions := maps.Clone(program.Packages)
 	versions["a variable of an imported package"] = changes
 	return versions
 }
+
+func settingVersion(s Setting) uint64 { return registry().Digest(targetOf(s)) | 1 }
 
 // collectSettings gives the variables of the changed settings their values. The caller holds mu.
 func collectSettings() {
@@ -87,69 +112,22 @@ func collectSettings() {
 	}
 	for _, s := range program.Settings {
 		target, v := targetOf(s), variables[s.ID]
-		if v == nil || !target.IsValid() || !v.value.IsValid() && registry().Digest(target) == settingDigests[s.ID] {
+		if v == nil || s.Watched || !target.IsValid() ||
+			!v.value.IsValid() && registry().Digest(target) == settingDigests[s.ID] {
 			continue
 		}
-		copied := reflect.New(v.typ)
-		copied.Elem().Set(target.Elem())
-		if obstacle := registry().Scan(copied, codec.Mode{}).Obstacle; obstacle != "" {
+		copied := copyOf(target)
+		if obstacle := registry().Scan(copied, codec.Mode{}).Obstacle; obstacle == "" {
+			v.value = copied
+		} else if rest := restDigest(s); rest == 0 || rest != restDigests[s.ID] { // its parts are stored by themselves
 			Warn("Later cells will not see the change to " + s.Name + ", because it holds " + obstacle + ".")
-			continue
 		}
-		v.value = copied
 	}
 }
 
-// The other keys of the process state are environment variables, whose names cannot contain "=".
-const dirKey, logPrefixKey, logFlagsKey = store.DirKey, "=log prefix", "=log flags"
-
-// processState returns the settings of the process. The value of an environment variable begins with "=", so that an
-// empty one differs from a missing one.
-func processState() map[string]string {
-	dir, _ := os.Getwd() // it is "" if the directory has been removed
-	state := map[string]string{dirKey: dir, logPrefixKey: log.Prefix(), logFlagsKey: strconv.Itoa(log.Flags())}
-	for _, entry := range os.Environ() {
-		name, _, _ := strings.Cut(entry, "=")
-		state[name] = entry[len(name):]
-	}
-	return state
-}
-
-var initialProcess, restoredProcess map[string]string
-
-// restoreProcess applies the changes of earlier cells. The kernel has removed those that %env or %cd has overridden.
-func restoreProcess() {
-	initialProcess = processState()
-	for key, change := range index().Process {
-		var err error
-		switch {
-		case key == logPrefixKey:
-			log.SetPrefix(change.To)
-		case key == logFlagsKey:
-			flags, _ := strconv.Atoi(change.To) // processState has written it
-			log.SetFlags(flags)
-		case key == dirKey:
-			err = os.Chdir(change.To)
-		case change.To == "":
-			err = os.Unsetenv(key)
-		default:
-			err = os.Setenv(key, change.To[1:])
-		}
-		if err != nil {
-			Warn("A setting of an earlier cell no longer applies: " + err.Error())
-			delete(index().Process, key)
-		}
-	}
-	restoredProcess = processState()
-}
-
-// collectProcess records the cell's changes to the process.
-func collectProcess() {
-	now, keys := processState(), maps.Clone(restoredProcess)
-	maps.Copy(keys, now)
-	for key := range keys {
-		if now[key] != restoredProcess[key] {
-			index().Process[key] = store.Change{From: initialProcess[key], To: now[key]}
-		}
-	}
+// copyOf returns a pointer to a shallow copy of the variable at a pointer.
+func copyOf(pointer reflect.Value) reflect.Value {
+	copied := reflect.New(pointer.Type().Elem())
+	copied.Elem().Set(pointer.Elem())
+	return copied
 }

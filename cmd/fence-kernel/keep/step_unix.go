@@ -177,7 +177,8 @@ func finish(early bool) bool {
 	}
 	leavesWork := others != othersDone && !early && len(usedVariables()) > 0
 	collectSettings()
-	collectProcess()
+	collectWatched()
+	storeErr = cmp.Or(storeErr, collectProcess())
 	all := loadedVariables(func(*variable) bool { return true })
 	if others == othersBusy {
 		all = withoutBusy(all)

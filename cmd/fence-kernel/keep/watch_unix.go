@@ -93,8 +93,8 @@ func versionOf(name string, functions any) (version uint64, ok bool) {
 		return version, true
 	}
 	for _, s := range program.Settings {
-		if s.Name == name {
-			return registry().Digest(targetOf(s)), true
+		if s.Name == name && targetOf(s).IsValid() {
+			return settingVersion(s), true
 		}
 	}
 	if version := cmp.Or(program.Versions[name], packageVersions()[name]); version != 0 {

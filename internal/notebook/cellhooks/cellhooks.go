@@ -12,6 +12,9 @@ var (
 	// Exit stores the variables and ends the program.
 	Exit = os.Exit
 
+	// FlushOutput waits until the kernel has what the program has printed.
+	FlushOutput = func() {}
+
 	// Once calls compute, which sets the variable that result points to. If the statement is being repeated to rebuild
 	// a value, Once loads the earlier result with the same key instead.
 	Once = func(key string, result any, compute func()) { compute() }

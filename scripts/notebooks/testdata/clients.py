@@ -1,10 +1,16 @@
-"""Tests the kernel with Jupyter's own suite, jupyter console and papermill. TestLongClients runs it."""
+"""Tests the kernel with Jupyter's own suite, jupyter console, papermill and SSH. TestLongClients runs it."""
 import json
 import os
+import pathlib
 import queue
+import socket
+import subprocess
+import sys
+import tempfile
 import time
 import unittest
 
+import jupyter_client
 import jupyter_kernel_test
 import nbformat
 import papermill
@@ -81,6 +87,58 @@ class Console(unittest.TestCase):
         console.send('y\r')
         console.expect(pexpect.EOF)
         self.assertNotRegex(transcript + console.before, 'No lexer|did not respond|Traceback')
+
+    def test_default_transport(self) -> None:
+        console = pexpect.spawn('jupyter console --kernel fence', encoding='utf-8', timeout=TIMEOUT)
+        self.addCleanup(console.close)
+        console.expect(r'In \[')
+        console.send('!echo $((6 * 7))z\r')
+        console.expect('42z')
+        time.sleep(1)
+        console.sendeof()
+        console.expect('really want to exit')
+        console.send('y\r')
+        console.expect(pexpect.EOF)
+
+
+class Tunnel(unittest.TestCase):
+    def test_same_user(self) -> None:
+        """Reaches the kernel through an SSH server that runs as the owner of its connection file."""
+        user, as_user = os.getuid() or 60001, []
+        folder = self.enterContext(tempfile.TemporaryDirectory(dir='/tmp'))
+        os.chown(folder, user, -1)
+        if os.getuid() == 0:  # root may always connect, so the tunnel gets an account in its own view of /etc/passwd
+            pathlib.Path(folder, 'passwd').write_text(f'tester:*:{user}:{user}::{folder}:/bin/sh\n')
+            as_user = ['unshare', '--mount', 'sh', '-c', f'mount --bind {folder}/passwd /etc/passwd && exec "$@"', 'sh',
+                       'setpriv', f'--reuid={user}', f'--regid={user}', '--clear-groups']
+        manager = jupyter_client.KernelManager(kernel_name='fence', connection_file=f'{folder}/kernel.json')
+        manager.write_connection_file()
+        os.chown(manager.connection_file, user, -1)
+        # start_kernel would replace the file.
+        kernel = subprocess.Popen([*manager.kernel_spec.argv[:-1], manager.connection_file])
+        self.addCleanup(kernel.wait)
+        self.addCleanup(kernel.terminate)
+        subprocess.run([*as_user, 'ssh-keygen', '-q', '-N', '', '-f', f'{folder}/key'], check=True)
+        info, forwards = manager.get_connection_info(), []
+        for name in [name for name in info if name.endswith('_port')]:
+            with socket.create_server(('127.0.0.1', 0)) as free:
+                forwards.append(f'-L127.0.0.1:{free.getsockname()[1]}:127.0.0.1:{info[name]}')
+                info[name] = free.getsockname()[1]
+        server = (f'{sys.prefix}/bin/sshd -i -f /dev/null -h {folder}/key -o StrictModes=no '
+                  f'-o AuthorizedKeysFile={folder}/key.pub')
+        tunnel = subprocess.Popen([*as_user, 'ssh', '-N', '-F/dev/null', f'-i{folder}/key', f'-oProxyCommand={server}',
+                                   '-oStrictHostKeyChecking=no', '-oUserKnownHostsFile=/dev/null', '-oBatchMode=yes',
+                                   *forwards, 'localhost'], env={**os.environ, 'SHELL': '/bin/sh'})
+        self.addCleanup(tunnel.wait)
+        self.addCleanup(tunnel.terminate)
+        client = jupyter_client.BlockingKernelClient()
+        client.load_connection_info(info)
+        client.start_channels(hb=False)
+        self.addCleanup(client.stop_channels)
+        client.wait_for_ready(timeout=TIMEOUT)
+        messages: list[dict] = []
+        client.execute_interactive('!echo $((6 * 7))', output_hook=messages.append, timeout=TIMEOUT)
+        self.assertIn('42\n', [message['content'].get('text') for message in messages])
 
 
 class Papermill(unittest.TestCase):

@@ -18,7 +18,7 @@ func (h *History) Commit(t *Translation, found State, result *store.Index) {
 	if result == nil {
 		result = &t.Index
 	}
-	h.entries, h.process = result.Entries, result.Process
+	h.entries = result.Entries
 	h.state = found.clone()
 	h.state.Warnings = ""
 	h.state.Names = maps.Clone(t.Plan.State.Names)
@@ -71,7 +71,7 @@ func (h *History) Prune() (files map[string]bool) {
 	for _, id := range h.state.Names {
 		n.use(id)
 	}
-	n.useStoredSettings()
+	n.useStoredSettings(true)
 	maps.DeleteFunc(h.entries, func(id string, _ store.Entry) bool { return !n.used[id] })
 	maps.DeleteFunc(h.state.Variables, func(id string, _ Variable) bool { return !n.declared[id] })
 	maps.DeleteFunc(h.state.Code, func(name string, _ Code) bool { return !n.declared[name] })

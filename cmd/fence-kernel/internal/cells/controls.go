@@ -90,7 +90,9 @@ func (h *History) versionOf(name string, digest uint64) uint64 {
 	}
 	version := digest
 	for id, entry := range h.entries {
-		if code := h.state.Code[id]; code.Kind == settingCode && slices.Contains(identifiersOf(code.Text), name) {
+		code := h.state.Code[id]
+		isWatched := code.Package != "" && code.Package == pathOf(name)
+		if isWatched || code.Kind == settingCode && slices.Contains(identifiersOf(code.Text), name) {
 			version += entry.Version
 		}
 	}

@@ -95,10 +95,10 @@ func (n *needs) use(name string) {
 	}
 }
 
-// useStoredSettings adds the settings that a cell has changed. Any library may read them.
-func (n *needs) useStoredSettings() {
+// useStoredSettings adds the settings that a cell has changed. Any library may read those that are not watched.
+func (n *needs) useStoredSettings(watchedToo bool) {
 	for id := range n.entries {
-		if n.state.Code[id].Kind == settingCode {
+		if code := n.state.Code[id]; code.Kind == settingCode && (watchedToo || code.Package == "") {
 			n.use(id)
 		}
 	}

@@ -1,6 +1,7 @@
 package cells
 
 import (
+	"go/token"
 	"maps"
 	"os"
 	"path/filepath"
@@ -31,8 +32,8 @@ func analyse(t *testing.T, code string) Package {
 
 func TestTheStateOfAPackage(t *testing.T) {
 	for code, want := range map[string]string{
-		"var n int; func Set(k int) { n = k }; func Get() int { return n }":                                  "Set",
-		"var n int; func A() { b() }; func b() { n++ }":                                                      "A b",
+		"var n int; func Set(k int) { n = k }; func Get() int { return n }":                                  "Get Set",
+		"var n int; func A() { b() }; func b() { n++ }":                                                      "A",
 		"var n int; type T int; func (T) M() { n++ }; func New() any { return T(0) }":                        "New T",
 		"var seen = map[int]int{}; func F(k int) { seen[k]++ }":                                              "F",
 		"var c struct{ on bool }; func F() { func() { c.on = true }() }":                                     "F",
@@ -50,14 +51,24 @@ func TestTheStateOfAPackage(t *testing.T) {
 		"var i int; var c chan int; func F() { for i = range 3 {} }; func G() { for range c {} }":            "F G",
 		"var n = 1; func Get() int { k := n; k++; return k }":                                                "",
 		"var m map[int]int; func F() bool { _, ok := m[len(m)]; return ok && m != nil }":                     "",
-		"var Rows []struct{ s string }; func F() { for _, r := range Rows { print(r.s) } }":                  "",
+		"var Rows []struct{ s string }; func F() { for _, r := range Rows { print(r.s) } }":                  "F Rows",
 		"var mu sync.Mutex; var Err = errors.New(``); func F() error { mu.Lock(); Err.Error(); return Err }": "",
 		"import `regexp`; var word = regexp.MustCompile(``); func F() { word.Match(nil) }":                   "",
 		"var Own = election.Family; func F() any { return &Own }":                                            "",
 		"var P = study.Posture(`p`, nil); func F() any { fmt.Fprintln(os.Stdout); return P }":                "",
 	} {
-		if got := strings.Join(slices.Sorted(maps.Keys(analyse(t, code).Changes)), " "); got != want {
-			t.Errorf("%s\nmay change state in %q, want %q", code, got, want)
+		p := analyse(t, code)
+		var watching []string
+		for _, name := range slices.Sorted(maps.Keys(p.Mentions)) {
+			state := State{Packages: map[string]Package{"lib": p}}.clone()
+			n := newNeeds(state, nil, nil)
+			n.run(codec.Alias("lib") + "." + name)
+			if token.IsExported(name) && n.watch() != nil {
+				watching = append(watching, name)
+			}
+		}
+		if got := strings.Join(watching, " "); got != want {
+			t.Errorf("%s\nwatches variables for %q, want %q", code, got, want)
 		}
 	}
 }

@@ -27,7 +27,7 @@ type State struct {
 	Definitions  map[string]string            // the instrumented declarations; see [needs]
 	// Used holds the names that the latest cell may still use after its end, and Copied its other variables.
 	Used, Copied []string
-	Warnings     string // for the latest cell; see [State.packageWarnings]
+	Warnings     string // for the latest cell
 }
 
 // Variable is a variable of the notebook. Its ID stays the same as long as its name and its type do.
@@ -46,6 +46,10 @@ type Code struct {
 	Label  string   `json:",omitempty"` // the user's name for a setting or a function, or a variable's ID
 	Effect string   `json:",omitempty"` // the side effect that using its value may have
 	Inputs []string `json:",omitempty"` // the variables of which a statement needs only the values from its own time
+
+	// Package and Version name the package of a watched variable; see watched.go.
+	Package string `json:",omitempty"`
+	Version uint64 `json:",omitempty"`
 }
 
 type codeKind int

@@ -11,9 +11,9 @@ import (
 )
 
 // Digest returns a hash of what is visible of the variable at pointer, even if it cannot be written. Equal values have
-// the same digest in every program.
-func (r *Registry) Digest(pointer reflect.Value) uint64 {
-	d := digester{r, map[block]digest{}}
+// the same digest in every program. It leaves out the parts to which omitted points.
+func (r *Registry) Digest(pointer reflect.Value, omitted ...reflect.Value) uint64 {
+	d := digester{r, map[block]digest{}, omitted}
 	return uint64(d.value(pointer.UnsafePointer(), r.shapeOf(pointer.Type().Elem())))
 }
 
@@ -35,10 +35,11 @@ func digestOf[T string | []byte](data T) (d digest) {
 
 type digester struct {
 	*Registry
-	known map[block]digest
+	known   map[block]digest
+	omitted []reflect.Value
 }
 
-func (d digester) block(b block) digest {
+func (d *digester) block(b block) digest {
 	sum, ok := d.known[b]
 	if ok || b.p == nil {
 		return sum
@@ -49,7 +50,7 @@ func (d digester) block(b block) digest {
 	return sum
 }
 
-func (d digester) contents(b block) digest {
+func (d *digester) contents(b block) digest {
 	sum := digest(2)
 	switch b.kind {
 	case reflect.Chan:
@@ -64,7 +65,7 @@ func (d digester) contents(b block) digest {
 }
 
 // entries visits a map in a fixed order, because the digest of a cycle depends on where it is entered.
-func (d digester) entries(b block) digest {
+func (d *digester) entries(b block) digest {
 	type entry struct {
 		key  digest
 		elem unsafe.Pointer
@@ -82,7 +83,12 @@ func (d digester) entries(b block) digest {
 	return sum
 }
 
-func (d digester) value(p unsafe.Pointer, t *shape) (sum digest) {
+func (d *digester) value(p unsafe.Pointer, t *shape) (sum digest) {
+	for _, part := range d.omitted {
+		if part.UnsafePointer() == p && part.Type().Elem() == t.Type {
+			return 0
+		}
+	}
 	if t.kind == kindTime {
 		p = wallClock(p)
 	}

@@ -286,3 +286,23 @@ func TestTheInputsIncludeThoseOfGoList(t *testing.T) {
 		t.Errorf("go list names only %d files", len(lines))
 	}
 }
+
+// The layers of an image keep neither inodes nor change times.
+func TestCopiedSourcesAreUnchanged(t *testing.T) {
+	w := newWorkspace(t)
+	s, err := NoteSources([]string{"lib", "other"}, time.Now())
+	if err != nil {
+		t.Fatal(err)
+	}
+	os.Remove("../other/other.go")
+	w.write("../other/other.go", loopPackage)
+	time.Sleep(2 * timeStep)
+	if !s.AreUnchanged() || !s.Restamp() || s.Restamp() {
+		t.Error("a copy must count as unchanged, and get one new stamp")
+	}
+	w.write("../lib/texts/1.txt", "1")
+	time.Sleep(2 * timeStep)
+	if s.AreUnchanged() || s.Restamp() {
+		t.Error("a new embedded file does not count as a change")
+	}
+}

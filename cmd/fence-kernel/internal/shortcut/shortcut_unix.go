@@ -27,6 +27,7 @@ import (
 type Builder struct {
 	Command  func(args ...string) *exec.Cmd // returns a call of the go command
 	Flags    []string                       // of go build
+	Overlay  []string                       // a further flag, which must differ if the files that it names do
 	Output   string                         // the path of the program
 	Folder   string                         // for the builder's files; it must be private to the user
 	Recorder string                         // a program that passes its arguments to [Record]
@@ -114,11 +115,12 @@ func (b Builder) Build(source string) (Way, error) {
 
 // context returns a digest of the flags, the environment and the names of the sources beside main.go.
 func (b Builder) context() string {
-	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "%q %q %q", b.Flags, os.Environ(), sourcesIn("."))))
+	text := fmt.Appendf(nil, "%q %q %q %q", b.Flags, b.Overlay, os.Environ(), sourcesIn("."))
+	return fmt.Sprintf("%x", sha256.Sum256(text))
 }
 
 func (b Builder) goBuild(flags ...string) error {
-	_, err := b.Command(slices.Concat([]string{"build", "-o", b.Output}, flags, b.Flags)...).Output()
+	_, err := b.Command(slices.Concat([]string{"build", "-o", b.Output}, flags, b.Flags, b.Overlay)...).Output()
 	return err
 }
 

@@ -1,0 +1,8 @@
+//go:build unix && !linux
+
+package main
+
+import "net"
+
+// peerUser identifies no peer, since only Linux lists the users of TCP sockets in a file.
+func peerUser(net.Conn) (user int, isKnown bool) { return 0, false }
