@@ -96,6 +96,9 @@ func TestMarginLanesAxesStandStill(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		if want := `"margin":"` + margin.String() + `"`; !strings.Contains(figure.Origin.Params, want) {
+			t.Errorf("the parameters lack %s: %s", want, figure.Origin.Params)
+		}
 		figure.Theme, figure.Width = plots.Screen(), 900*vg.Inch/96
 		if _, height, _ := figure.Size(); height > 480*vg.Inch/96 {
 			t.Errorf("margin %v: is %.0f pixels high, want 480 at most", margin, height.Dots(96))

@@ -69,7 +69,7 @@ func exportFigures(drawn []any, v Values, format string) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		path := freePath(exportName(printed, v), format, content)
+		path := freePath(exportName(printed, v), format, content, printed.TextFor(format))
 		if err := printed.SaveForPaper(path); err != nil {
 			return "", err
 		}
@@ -92,15 +92,19 @@ func exportName(figure any, v Values) string {
 	return strings.ToValidUTF8(name[:min(len(name), 180)], "") // a file's name has at most 255 bytes
 }
 
-// freePath returns the first path for a name at which no other content is stored.
-func freePath(name, format string, content []byte) string {
+// freePath returns the first path for a name at which no other figure is stored, and beside which no other text is.
+func freePath(name, format string, content []byte, text string) string {
+	isFree := func(path string, content []byte) bool {
+		stored, err := os.ReadFile(path)
+		return err != nil || bytes.Equal(stored, content) // if it cannot be read, writing it will report the reason
+	}
 	for n := 1; ; n++ {
 		path := filepath.Join(exportFolder, name+"."+format)
 		if n > 1 {
 			path = filepath.Join(exportFolder, name+"-"+strconv.Itoa(n)+"."+format)
 		}
-		if stored, err := os.ReadFile(path); err != nil || bytes.Equal(stored, content) {
-			return path // if it cannot be read, the attempt to write it will report the reason
+		if isFree(path, content) && isFree(path+".txt", []byte(text)) {
+			return path
 		}
 	}
 }

@@ -42,6 +42,11 @@ func TestExport(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", request, got, c.want)
 		}
 	}
+	Check(os.WriteFile(name+".svg.txt", []byte("edited"), 0o600))
+	got := answerStep(t.Context(), []byte(`{"values": ["0.25", "../é"], "resting": true, "export": "svg"}`))
+	if text := string(Must(os.ReadFile(name + ".svg.txt"))); text != "edited" || !strings.Contains(got, name+"-3.svg") {
+		t.Errorf("after an edit of its text, the export says %q and leaves %q", got, text)
+	}
 	svg := string(Must(os.ReadFile(filepath.FromSlash(name + "-2.svg"))))
 	paperWidth := fmt.Sprintf(`width="%.5gpt"`, plots.DoubleColumn.Points())
 	for _, want := range []string{`key="Controls">margin=250ms, to=../é<`, paperWidth} {

@@ -248,7 +248,7 @@ func TestInterruptOfTheFirstDrawingShowsNothing(t *testing.T) {
 	f := &fake{}
 	at(t, f)
 	Interact(func(Values) []any { return []any{Must("half", fmt.Errorf("3 of 10 trials: %w", context.Canceled))} }, CheckBox("x", true))
-	if len(f.shown) != 1 || f.last() != "Stopped: 3 of 10 trials: context canceled" {
+	if len(f.shown) != 1 || f.last() != "Stopped: 3 of 10 trials" {
 		t.Errorf("shown were %d outputs, the last %q; want how far it came alone", len(f.shown), f.last())
 	}
 }

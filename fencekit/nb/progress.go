@@ -50,6 +50,17 @@ func flush() {
 	}
 }
 
+// stopProgress takes the time that is left from every bar, after an interrupt.
+func stopProgress() {
+	running.Lock()
+	defer running.Unlock()
+	for _, p := range running.all {
+		p.mu.Lock()
+		p.stopped, p.pending = true, !p.begun.IsZero()
+		p.mu.Unlock()
+	}
+}
+
 // progress is one line that is updated in place.
 type progress struct {
 	label, id   string
@@ -59,6 +70,7 @@ type progress struct {
 	begun, last time.Time // the first call and the latest display; zero if there was none
 	done, total int
 	pending     bool // told and not shown
+	stopped     bool // by an interrupt
 }
 
 func (p *progress) tell(done, total int) {
@@ -104,7 +116,7 @@ func (p *progress) show(now time.Time) {
 	}
 	p.last, p.pending = now, false
 	text := fmt.Sprintf("%s: %d of %d", p.label, p.done, p.total)
-	if p.done > 0 {
+	if p.done > 0 && !p.stopped {
 		left := time.Duration(float64(elapsed) / float64(p.done) * float64(p.total-p.done))
 		text += fmt.Sprintf(", %v left", left.Round(100*time.Millisecond))
 	}

@@ -61,8 +61,10 @@ func TestProgressIsToldTenTimesASecondAtMost(t *testing.T) {
 	if text := f.shown[len(f.shown)/2].data[plainText].(string); !strings.Contains(text, " left") {
 		t.Errorf("half-way it says %q, and not how long it will take", text)
 	}
+	running.all = append(running.all, p)
+	stopProgress()
 	p.flush()
-	if text := f.last(); text != "trials: 4999 of 5000, 0s left" {
+	if text := f.last(); text != "trials: 4999 of 5000" {
 		t.Errorf("after an interruption the last state is %q", text)
 	}
 	p.tell(total, total)

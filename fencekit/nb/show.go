@@ -101,6 +101,8 @@ const (
 	plainText = "text/plain"
 	htmlText  = "text/html"
 	pngImage  = "image/png"
+
+	javaScript = "application/javascript" // see still.go
 )
 
 // bundleOf makes the output of a value, a picture with so many pixels to one of the page.

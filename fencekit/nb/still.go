@@ -2,24 +2,21 @@ package nb
 
 import (
 	"maps"
+	"strings"
 
+	"fence/internal/display"
 	"fence/internal/notebook/cellserver"
 )
 
-// JupyterLab sanitises an exported page by default. That turns scripts, styles and pictures within HTML into text, and
-// keeps only the classes of elements. An output's HTML also takes precedence over its PNG. So a slider or a player is
-// sent as two outputs: its HTML in a hidden element, and then its still picture. A style sheet in the HTML swaps the
-// two wherever it takes effect.
+// An output's HTML takes precedence over its PNG, even in Markdown and in JupyterLab's sanitised export, where it cannot
+// work. So a slider or a player is sent as two outputs: a script that inserts its HTML, and then its still picture.
+// Wherever the script runs, its style sheet hides the picture. Everywhere else its output is empty.
 
-// hiddenClasses hide an element in JupyterLab and in the pages that nbconvert writes.
-const hiddenClasses = "lm-Widget lm-mod-hidden"
+const hideStill = `<style>.jp-OutputArea-child:has(.fence-live) + .jp-OutputArea-child:has(.jp-RenderedImage),
+.output_area:has(.fence-live) + .output_area:has(.output_png) { display: none }</style>`
 
-const (
-	liveStart = `<div class="fence-live ` + hiddenClasses + `" hidden>`
-	liveEnd   = `<style>div.fence-live.lm-Widget.lm-mod-hidden { display: contents !important }
-.jp-OutputArea-child:has(.fence-live) + .jp-OutputArea-child:has(.jp-RenderedImage),
-.output_area:has(.fence-live) + .output_area:has(.output_png) { display: none }</style></div>`
-)
+// inTemplate escapes text for a template literal of JavaScript that may be inside a script element.
+var inTemplate = strings.NewReplacer(`\`, `\\`, "`", "\\`", "${", `\${`, "</", `<\/`, "<!", `<\!`)
 
 // needsTwoOutputs reports whether a bundle has HTML and a still picture. The front ends that get widgets have other
 // elements around their outputs, so they get both in one.
@@ -28,7 +25,11 @@ func (b bundle) needsTwoOutputs() bool {
 }
 
 func (b bundle) split() (live, still bundle) {
-	live.data = map[string]any{htmlText: liveStart + b.data[htmlText].(string) + liveEnd}
+	page := `<div class="fence-live ` + display.NoMathJax + `">` + b.data[htmlText].(string) + hideStill + "</div>"
+	// Jupyter defines element, which is a list in the classic Notebook, and wrong in the pages of nbconvert 6.
+	const insert = "(document.currentScript?.parentElement ?? element[0] ?? element)" +
+		".append(document.createRange().createContextualFragment(`"
+	live.data = map[string]any{plainText: "", javaScript: insert + inTemplate.Replace(page) + "`));"}
 	b.data = maps.Clone(b.data)
 	delete(b.data, htmlText)
 	return live, b

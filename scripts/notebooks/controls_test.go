@@ -151,7 +151,7 @@ func (s *server) tryControls(t *testing.T, name string) {
 }
 
 func hasStoredSliders(o Output) bool {
-	return strings.Contains(o.Data[htmlText], `class="swap-controls"`)
+	return strings.Contains(o.page(), `class="swap-controls"`)
 }
 
 // movesStoredSliders moves each slider that needs no kernel to its other end, and waits for a new picture.

@@ -73,11 +73,11 @@ func (c *Cell) form(say func(string, ...any)) {
 		if still.Data[plainText] == "" {
 			say("output %d has no %s", j+1, plainText)
 		}
-		if strings.Contains(o.Data[htmlText], "<iframe") && still.Data[pngImage] == "" {
+		if strings.Contains(o.page(), "<iframe") && still.Data[pngImage] == "" {
 			say("output %d has a frame and no picture, for sites that remove frames", j+1)
 		}
 		for mime := range o.Data {
-			if mime != plainText && mime != htmlText && mime != pngImage {
+			if mime != plainText && mime != htmlText && mime != pngImage && !o.isLive() {
 				say("output %d has %s, which some pages do not show", j+1, mime)
 			}
 		}
@@ -85,7 +85,7 @@ func (c *Cell) form(say func(string, ...any)) {
 }
 
 // isLive reports whether an output is a slider or a player, whose still picture is the next output.
-func (o Output) isLive() bool { return strings.HasPrefix(o.Data[htmlText], `<div class="fence-live `) }
+func (o Output) isLive() bool { return strings.Contains(o.page(), `<div class="fence-live `) }
 
 // imports says which packages of the module a cell imports that are not there.
 func (c *Cell) imports(dir string, say func(string, ...any)) {

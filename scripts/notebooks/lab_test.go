@@ -3,6 +3,8 @@
 package notebooks
 
 import (
+	"cmp"
+	"fmt"
 	"net/http"
 	"net/url"
 	"os"
@@ -13,6 +15,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/chromedp/chromedp"
 )
 
 // TestBrowserLab starts both Jupyters by fence lab, in a new folder, and ends them as Ctrl-C does. Since it is started here, the
@@ -67,6 +71,9 @@ func TestBrowserLab(t *testing.T) {
 					t.Errorf("%s: got %d, want %d", address, r.StatusCode, want)
 				}
 			}
+			if f.name == lab.name {
+				checkExport(t, filepath.Join(dir, "my study"), server+"/nbconvert/html/%s?sanitize_html=true&"+printed.RawQuery)
+			}
 			checkKernelSockets(t, cmd.Process.Pid, server+"/api/kernels?"+printed.RawQuery)
 			_ = cmd.Process.Signal(os.Interrupt)
 			if left := leftOf(cmd.Process.Pid); len(left) > 0 {
@@ -77,6 +84,28 @@ func TestBrowserLab(t *testing.T) {
 	}
 }
 
+var rawTag = regexp.MustCompile(`</?[a-z][a-z0-9]*( [a-z-]+="[^<>]*)?/?>`)
+
+// checkExport reads the text of notebooks as JupyterLab exports them by default. address has a verb for the name.
+func checkExport(t *testing.T, folder, address string) {
+	browser := newBrowser(t)
+	for _, name := range []string{"00-start", "03-margin", "30-mutual-exclusion", "99-published-vs-ours"} {
+		n, err := Read(pathOf(name))
+		if err := cmp.Or(err, n.Write(filepath.Join(folder, name+".ipynb"))); err != nil {
+			t.Fatal(err)
+		}
+		p := &page{T: t, ctx: browser}
+		if err := chromedp.Do(browser, chromedp.Navigate(fmt.Sprintf(address, name+".ipynb"))); err != nil {
+			t.Fatal(err)
+		}
+		title, _, _ := strings.Cut(strings.TrimPrefix(n.Cells[0].Source, "# "), "\n")
+		text := ask[string](p, `document.body.innerText`)
+		if tags := rawTag.FindAllString(text, 10); tags != nil || !strings.Contains(text, title) {
+			t.Errorf("%s shows the tags %q, and begins with %.100q", name, tags, text)
+		}
+	}
+}
+
 // checkKernelSockets starts a kernel, and checks that it listens only on Unix sockets in private folders.
 func checkKernelSockets(t *testing.T, server int, kernelsURL string) {
 	r, err := http.Post(kernelsURL, "application/json", strings.NewReader(`{"name": "fence"}`))
@@ -84,13 +113,13 @@ func checkKernelSockets(t *testing.T, server int, kernelsURL string) {
 		t.Fatalf("no kernel starts: %v, %v", r, err)
 	}
 	r.Body.Close()
-	// The relay and GoNB have five sockets each, and the programs of cells connect to one more.
+	// The relay and GoNB have five sockets each, and the programs of cells connect to two more.
 	var tcp, unix []string
 	eventually(func() bool {
 		tcp, unix = listenersBelow(server)
-		return len(tcp)+len(unix) >= 11
+		return len(tcp)+len(unix) >= 12
 	})
-	if len(tcp) > 0 || len(unix) != 11 {
+	if len(tcp) > 0 || len(unix) != 12 {
 		t.Errorf("the kernel listens on TCP at %q, and on %q", tcp, unix)
 	}
 	for _, path := range unix {

@@ -102,7 +102,7 @@ func joined(outputs []Output) []Output {
 	for _, o := range outputs {
 		if last := len(kept) - 1; o.Type == "stream" && last >= 0 && kept[last].Type == "stream" && kept[last].Name == o.Name {
 			kept[last].Text += o.Text
-		} else if o.Type != "display_data" || strings.TrimSpace(o.Data[plainText]+o.Data[htmlText]+o.Data[pngImage]) != "" {
+		} else if o.Type != "display_data" || strings.TrimSpace(o.Data[plainText]+o.page()+o.Data[pngImage]) != "" {
 			kept = append(kept, o)
 		}
 	}
@@ -114,7 +114,12 @@ const (
 	plainText = "text/plain"
 	htmlText  = "text/html"
 	pngImage  = "image/png"
+
+	javaScript = "application/javascript" // of a slider or a player
 )
+
+// page returns the HTML of an output, or the script that inserts it.
+func (o Output) page() string { return o.Data[htmlText] + o.Data[javaScript] }
 
 // Picture returns the PNG of an output, or nil if it has none.
 func (o *Output) Picture() ([]byte, error) {

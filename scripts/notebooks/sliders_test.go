@@ -55,6 +55,7 @@ func TestBrowserSliders(t *testing.T) {
 			p.worksAfterExport(nbconvert, filepath.Join(s.dir, "untrusted.ipynb"))
 			if f.name == lab.name {
 				p.isStillAfterSanitising(nbconvert, filepath.Join(s.dir, "untrusted.ipynb"))
+				hasOneFigureAsText(t, nbconvert, stored, s.dir)
 			}
 		})
 	}
@@ -140,6 +141,22 @@ func (p *page) isStillAfterSanitising(nbconvert, notebook string) {
 		text := ask[string](p, fmt.Sprintf(`area(%d).querySelector(".jp-OutputArea").innerText`, cell))
 		if len(text) > 200 {
 			p.Errorf("cell %d shows %d bytes of text: %.300q", cell, len(text), text)
+		}
+	}
+}
+
+// hasOneFigureAsText exports the cell with a sweep's slider as Markdown and as LaTeX.
+func hasOneFigureAsText(t *testing.T, nbconvert string, n *Notebook, dir string) {
+	n.Cells = n.Cells[:1]
+	if err := n.Write(filepath.Join(dir, "sweep.ipynb")); err != nil {
+		t.Fatal(err)
+	}
+	for format, extension := range map[string]string{"markdown": "md", "latex": "tex"} {
+		said, err := exec.Command(nbconvert, "--to", format, filepath.Join(dir, "sweep.ipynb")).CombinedOutput()
+		text, _ := os.ReadFile(filepath.Join(dir, "sweep."+extension))
+		if err != nil || strings.Contains(string(said), "Warning") || strings.Count(string(text), ".png") != 1 ||
+			strings.Contains(string(text), "<script") {
+			t.Errorf("%s: %v\n%s\n%.2000s", format, err, said, text)
 		}
 	}
 }
