@@ -11,12 +11,13 @@ import (
 
 // front is a kind of Jupyter.
 type front struct {
-	name    string
-	program string
-	options []string
-	page    string // of a notebook, below the base URL; the arguments are its name and a number
-	loaded  string // an expression: the notebook is there, and connected to its kernel
-	words   string // what the tests ask of it
+	name      string
+	program   string
+	options   []string
+	transport string // to its kernels, if not that of fence lab
+	page      string // of a notebook, below the base URL; the arguments are its name and a number
+	loaded    string // an expression: the notebook is there, and connected to its kernel
+	words     string // what the tests ask of it
 }
 
 var classic = front{

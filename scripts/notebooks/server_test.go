@@ -3,6 +3,7 @@
 package notebooks
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net"
@@ -65,7 +66,8 @@ func newServer(t *testing.T, f front, base string) *server {
 	port := freePort(t)
 	s.url = "http://127.0.0.1:" + port + base
 	args := []string{"--allow-root", "--ip=127.0.0.1", "--port-retries=0", "--notebook-dir=" + s.dir,
-		"--NotebookApp.base_url=" + base, "--ServerApp.base_url=" + base, "--KernelManager.transport=ipc"}
+		"--NotebookApp.base_url=" + base, "--ServerApp.base_url=" + base,
+		"--KernelManager.transport=" + cmp.Or(f.transport, "ipc")}
 	status := "api/status"
 	if f.name == voila.name {
 		args = []string{s.dir, "--Voila.ip=127.0.0.1", "--base_url=" + base, "--token=" + token}

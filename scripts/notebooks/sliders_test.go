@@ -28,6 +28,7 @@ func TestBrowserSliders(t *testing.T) {
 	for _, f := range []front{lab, classic} {
 		t.Run(f.name, func(t *testing.T) {
 			t.Parallel()
+			f.transport = "tcp" // Jupyter's default, on which the kernel checks its peers
 			s := newServer(t, f, "/")
 			s.put(t, "sliders", withSliders...)
 			p := s.open(t, "sliders")

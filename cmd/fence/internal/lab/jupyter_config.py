@@ -5,7 +5,7 @@ import contextlib
 with contextlib.suppress(ImportError):  # a Jupyter without nbconvert exports nothing
     import bleach
 
-    harmless: str = """p br hr h1 h2 h3 h4 h5 h6 caption colgroup col thead tbody tfoot th dl dt dd small sub sup del kbd
-        details summary figure figcaption progress img"""
+    harmless: str = """p br hr h1 h2 h3 h4 h5 h6 caption colgroup col thead tbody tfoot th dl dt dd small sub sup
+        del kbd details summary figure figcaption progress img"""
     bleach.ALLOWED_TAGS = [*bleach.ALLOWED_TAGS, *harmless.split()]
     bleach.ALLOWED_ATTRIBUTES.update(img=["src", "alt"], td=["colspan", "rowspan"], th=["colspan", "rowspan"])
