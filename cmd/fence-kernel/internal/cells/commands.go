@@ -2,9 +2,10 @@ package cells
 
 import (
 	"encoding/hex"
-	"regexp"
 	"slices"
 	"strings"
+
+	"fence/internal/lazyregexp"
 )
 
 const (
@@ -16,7 +17,7 @@ const (
 )
 
 // commandStart matches the start of a line that GoNB takes for a command, even inside a raw string.
-var commandStart = regexp.MustCompile(`(?m)^(?://gonb:)?[!%]`)
+var commandStart = lazyregexp.New(`(?m)^(?://gonb:)?[!%]`)
 
 // DelegateCommands makes GoNB call [CommandProgram] for the commands that use the folder or the environment. It empties
 // the standard input of those that show no prompt, and every input of the cell if the client cannot show prompts.

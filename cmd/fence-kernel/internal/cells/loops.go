@@ -6,9 +6,10 @@ import (
 	"go/token"
 	"go/types"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
+
+	"fence/internal/lazyregexp"
 )
 
 // Each use of a notebook's variable normally looks it up, which makes a numeric loop seven times slower. So a loop
@@ -66,7 +67,7 @@ func (in *instrumenter) loop(node ast.Stmt, s scope) string {
 	return fast + "{" + in.directiveAt(node.Pos()) + in.rewrite(node, s) + "}"
 }
 
-var hoistedLoop = regexp.MustCompile(`(?s)/\*fenceHoisted ([^*]+)\*/.*?/\*fencePlain\*/`)
+var hoistedLoop = lazyregexp.New(`(?s)/\*fenceHoisted ([^*]+)\*/.*?/\*fencePlain\*/`)
 
 // unhoist leaves only the plain form of each loop in stored code that has hoisted a variable whose name now means
 // something else. A constant has no address, and a copy of it would have another type.

@@ -7,9 +7,10 @@ import (
 	"go/token"
 	"go/types"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
+
+	"fence/internal/lazyregexp"
 )
 
 // A name has one meaning, its latest. So an edit may leave code of earlier cells that no longer compiles. Such code is
@@ -45,7 +46,7 @@ func (o outdated) source(d Declaration) string {
 }
 
 // variableRead matches a result of [readOf] in a message.
-var variableRead = regexp.MustCompile(`\(\*([\pL\d_]+)\.Get\(\)\)`)
+var variableRead = lazyregexp.New(`\(\*([\pL\d_]+)\.Get\(\)\)`)
 
 // describeError returns the first line of an error, and its place.
 func (p *program) describeError(e types.Error) (text string, place problem) {
@@ -165,7 +166,7 @@ func latest(name, expression string) string {
 	return " /*fenceName " + name + "*/" + expression + "/**/"
 }
 
-var latestName = regexp.MustCompile(`/\*fenceName ([^*]+)\*/.*?/\*\*/`)
+var latestName = lazyregexp.New(`/\*fenceName ([^*]+)\*/.*?/\*\*/`)
 
 // rebind gives the marked names in stored functions their latest meaning.
 func (s State) rebind() {

@@ -3,10 +3,11 @@ package cells
 import (
 	"fmt"
 	"go/ast"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"fence/internal/lazyregexp"
 )
 
 // Line directives make the compiler and the runtime name the user's cells. The running cell is the file "cell",
@@ -31,7 +32,7 @@ func placeOf(cell, line int) string {
 }
 
 // cellPosition matches a position in a cell at the start of a line, as the compiler and the runtime write it.
-var cellPosition = regexp.MustCompile(`^(?:\S*/)?cell(?:\[(\d+)\])?:(\d+)(?::(\d+))?:? ?`)
+var cellPosition = lazyregexp.New(`^(?:\S*/)?cell(?:\[(\d+)\])?:(\d+)(?::(\d+))?:? ?`)
 
 // readPosition returns the position at the start of text, with the rest as its message.
 func readPosition(text string) (problem, bool) {

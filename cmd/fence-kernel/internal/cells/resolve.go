@@ -6,11 +6,11 @@ import (
 	"go/token"
 	"go/types"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"fence/cmd/fence-kernel/internal/codec"
+	"fence/internal/lazyregexp"
 )
 
 // resolver finds out which names in the draft of a program mean variables of the notebook. It writes the plain program,
@@ -157,7 +157,7 @@ func (r *resolver) define(object types.Object, s *statement) {
 	r.state.Names[name], r.state.Variables[id], r.ids[object] = id, v, id
 }
 
-var variableHash = regexp.MustCompile(variablePrefix + `[0-9a-f]{16}_`)
+var variableHash = lazyregexp.New(variablePrefix + `[0-9a-f]{16}_`)
 
 // initializerOf returns what follows the name in a var declaration of that name alone, or "" for other statements.
 func (r *resolver) initializerOf(s ast.Stmt, name string) (text string) {

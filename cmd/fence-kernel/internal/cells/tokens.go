@@ -3,9 +3,10 @@ package cells
 import (
 	"go/scanner"
 	"go/token"
-	"regexp"
 	"slices"
 	"strings"
+
+	"fence/internal/lazyregexp"
 )
 
 // lexeme is a token of Go code.
@@ -82,7 +83,7 @@ func blanked(code string, spans ...span) string {
 }
 
 // commandLine matches a command of GoNB with the lines that a backslash joins to it, or a package clause.
-var commandLine = regexp.MustCompile(`(?m)^(?:(?://gonb:)?[!%](?:.*\\\n)*.+|package[ \t]+\w+[ \t\r]*$)`)
+var commandLine = lazyregexp.New(`(?m)^(?:(?://gonb:)?[!%](?:.*\\\n)*.+|package[ \t]+\w+[ \t\r]*$)`)
 
 // commandsOf returns the lines of a cell that are not Go code.
 func commandsOf(code string) []span {

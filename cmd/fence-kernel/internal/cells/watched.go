@@ -7,11 +7,11 @@ import (
 	"go/types"
 	"maps"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"fence/cmd/fence-kernel/internal/codec"
+	"fence/internal/lazyregexp"
 )
 
 // The functions of a user's package may change its variables, which each program initializes anew. So a program watches
@@ -159,10 +159,10 @@ func (s State) sharingFiles() map[string]string {
 
 var (
 	// statelessType matches the library types whose methods change nothing that a later cell would miss.
-	statelessType = regexp.MustCompile(`^(error|(regexp|template|log|os|embed)\.\w+|time\.(Time|Location)|` +
+	statelessType = lazyregexp.New(`^(error|(regexp|template|log|os|embed)\.\w+|time\.(Time|Location)|` +
 		`sync\.(R?W?Mutex|Once|Pool)|study\.(Option|Table)|frame\.Frame|dist\.Dist|\w+\.Family)$`)
 	// readingFunc matches common functions that neither change nor keep their arguments.
-	readingFunc = regexp.MustCompile(`^(len|cap|fmt\.(Print|Sprint)\w*|strings\.Join|slices\.(Contains|Index)|` +
+	readingFunc = lazyregexp.New(`^(len|cap|fmt\.(Print|Sprint)\w*|strings\.Join|slices\.(Contains|Index)|` +
 		`maps\.Keys|study\.(With|FromStructs))$`)
 )
 
