@@ -126,12 +126,15 @@ func (t *table) texts(name string) []string {
 		return nil
 	}
 	out := make([]string, c.Len())
-	for i := range out {
+	of, first := c.Codes() // equal cells get one text, whatever their spelling
+	for i, k := range of {
 		if c.Missing(i) {
 			t.fail("column %q, row %d: is missing; every row must have a value", name, i)
 			break
 		}
-		out[i] = cmp.Or(canvas.Literal(c.Text(i)), "(empty)")
+		if out[i] = out[first[k]]; first[k] == i {
+			out[i] = cmp.Or(canvas.Literal(c.Text(i)), "(empty)")
+		}
 	}
 	return out
 }

@@ -59,8 +59,8 @@ cells, unit and meaning.
   .arrow .feather read and write
 
 Text input may be UTF-16 or compressed with gzip (x.csv.gz). A CSV file saved by a spreadsheet may have semicolons,
-decimal commas or a title; standard error says what was assumed. If a CSV file could have been written by fence, all
-its rows and text cells are kept unchanged, unless --sheet is given.
+decimal commas or a title; standard error says what was assumed. A plain CSV file keeps its empty rows, the blanks
+around its cells, and "1,024.5" as text, unless --sheet is given.
 
 The column types of a CSV or JSON file are read from IN.meta.json, which fence writes next to it; without that file
 they are inferred. Parquet and Arrow files store types, missing cells, units and the caption themselves. The table's
@@ -84,7 +84,7 @@ func newRoot(a *app) *cobra.Command {
 	fs.StringVar(&c.from, "from", "", "format of IN, regardless of its extension: csv|tsv|json|parquet|arrow")
 	fs.StringVar(&c.to, "to", "", "format of OUT, regardless of its extension: csv|json|parquet|arrow")
 	fs.BoolVar(&c.sheet, "sheet", false,
-		"IN is from a spreadsheet: drop rows of totals, and read cells such as 12 ms as durations")
+		"IN is from a spreadsheet: drop empty rows and blanks, and read numbers in any spelling")
 	fs.BoolVar(&c.quiet, "quiet", false, "do not report what was written")
 	version := fs.Bool("version", false, "print the version of the program")
 	root.RunE = func(cmd *cobra.Command, args []string) error {

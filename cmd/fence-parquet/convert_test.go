@@ -457,9 +457,9 @@ func TestWhatWasAssumedIsSaid(t *testing.T) {
 }
 
 func TestAPlainCSVChangesOnlyAsASheet(t *testing.T) {
-	for text, want := range map[string]string{"s,d\na,1\nb,2\nTotal,3\n": "s,d\na,1\nb,2\n", "s,d\na,12 ms\n": "s,d\na,12ms\n"} {
-		if r := convertWith(t.Context(), text, "--from", "csv", "--to", "csv", "-", "-"); r.out != text || !strings.Contains(r.errors, "--sheet") {
-			t.Errorf("got %+v, want %q and the flag", r, text)
+	for text, want := range map[string]string{"s,d\na,1\n,\n": "s,d\na,1\n", "s,d\na,\"1,024.5\"\n": "s,d\na,1024.5\n"} {
+		if r := convertWith(t.Context(), text, "--from", "csv", "--to", "csv", "-", "-"); r.out != text {
+			t.Errorf("got %+v, want %q", r, text)
 		}
 		if r := convertWith(t.Context(), text, "--sheet", "--from", "csv", "--to", "csv", "-", "-"); r.out != want {
 			t.Errorf("got %+v, want %q", r, want)

@@ -9,6 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"fence/internal/arith"
 	"fence/internal/input/duration"
 	"fence/internal/input/table"
 	"fence/internal/lazyregexp"
@@ -70,24 +71,26 @@ func (e *NumbersError) Error() string {
 	return fmt.Sprintf("column %q holds text, since %s; correct that cell, or leave its row out", e.Column, e.Reason)
 }
 
-// mayBeNumbers spares a column of names or timestamps the search for its distinct cells. It looks at cells from all
-// parts of a column with many words.
+// mayBeNumbers spares a column of names, identifiers or timestamps the search for its distinct cells. Of many words, it
+// looks at a sample from all parts.
 func (t texts) mayBeNumbers() bool {
-	const sample = 1000
+	const sample = 500
 	isNumber := func(word string) bool {
 		_, ok := parseAmount(word)
 		return ok
 	}
-	if min(len(t.words), len(t.at)) > sample {
-		for i := range sample {
-			if word := t.text(i * len(t.at) / sample); isNumber(word) || table.IsGap(word) {
-				return true
-			}
-		}
-		return false
+	if len(t.words) > len(t.at)+1 {
+		t = t.compact()
 	}
-	_, found := t.find(isNumber)
-	return found
+	if len(t.words) <= sample {
+		_, found := t.find(isNumber)
+		return found
+	}
+	numbers := 0
+	for i := range sample {
+		numbers += arith.One[int](isNumber(t.words[i*len(t.words)/sample]))
+	}
+	return numbers > sample/4
 }
 
 // An amount is a number with a unit. Its value is NaN if it has none, or if its spelling is ambiguous.

@@ -1,6 +1,7 @@
 package frame
 
 import (
+	"math/bits"
 	"time"
 
 	"fence/internal/arith"
@@ -70,20 +71,19 @@ func numbered[T ~int32 | ~int64](values []T, missing []bool) (of []int32, first 
 	for _, v := range values {
 		least, most = min(least, v), max(most, v)
 	}
-	var gap int32 // like an entry of a table, a number plus 1, or 0 for none
-	var direct []int32
-	var hashed hashTable
-	if span := uint64(most) - uint64(least); span < uint64(4*len(values)+1024) {
-		direct = make([]int32, span+1)
+	if span := uint64(most) - uint64(least); span >= uint64(4*len(values)+1024) {
+		var hashed hashTable
+		for i, v := range values {
+			of[i] = hashed.number(int64(v), len(values)-i)
+		}
+		return numbered(of, missing)
 	}
+	var gap int32 // like an entry of the table, a number plus 1, or 0 for none
+	table := make([]int32, most-least+1)
 	for i, v := range values {
-		entry := &gap
-		switch {
-		case missing != nil && missing[i]:
-		case direct != nil:
-			entry = &direct[v-least]
-		default:
-			entry = hashed.entry(int64(v))
+		entry := &table[v-least]
+		if missing != nil && missing[i] {
+			entry = &gap
 		}
 		if *entry == 0 {
 			first = sliceutil.Push(first, i)
@@ -94,37 +94,33 @@ func numbered[T ~int32 | ~int64](values []T, missing []bool) (of []int32, first 
 	return of, first
 }
 
-// A hashTable maps integers to numbers above 0, by linear probing. It is about three times as fast as a map.
+// A hashTable numbers integers, by linear probing. It is about three times as fast as a map.
 type hashTable struct {
-	slots []slot
+	slots []int32 // the place of a key plus 1, or 0
 	bits  int
-	used  int
+	keys  []int64
 }
 
-type slot struct {
-	key    int64
-	number int32
-}
-
-// entry returns the place of a key's number. If that is 0, the caller must set it before the next call.
-func (t *hashTable) entry(key int64) *int32 {
-	if 2*t.used >= len(t.slots) {
-		old := t.slots
-		t.bits, t.used = max(t.bits+2, 6), 0
-		t.slots = make([]slot, 1<<t.bits)
-		for _, s := range old {
-			if s.number != 0 {
-				*t.entry(s.key) = s.number
-			}
+// number returns the place of a key among the keys so far, plus 1. It adds a new one, of which at most some more come.
+func (t *hashTable) number(key int64, more int) int32 {
+	if 2*len(t.keys) >= len(t.slots) {
+		const many = 1 << 14 // after that, most keys are likely to differ
+		keys := t.keys
+		if t.bits = max(t.bits+2, 6); len(keys) >= many {
+			t.bits = bits.Len(uint(2 * (len(keys) + more)))
+		}
+		t.slots, t.keys = make([]int32, 1<<t.bits), make([]int64, 0, min(1<<(t.bits-1), len(keys)+more+1))
+		for _, old := range keys {
+			t.number(old, 0)
 		}
 	}
 	for i := place(uint64(key^key>>32), t.bits); ; i = (i + 1) & uint64(len(t.slots)-1) {
-		if s := &t.slots[i]; s.number == 0 {
-			s.key = key
-			t.used++
-			return &s.number
-		} else if s.key == key {
-			return &s.number
+		if n := t.slots[i]; n == 0 {
+			t.keys = append(t.keys, key)
+			t.slots[i] = int32(len(t.keys))
+			return t.slots[i]
+		} else if t.keys[n-1] == key {
+			return n
 		}
 	}
 }

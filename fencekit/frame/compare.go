@@ -2,6 +2,7 @@ package frame
 
 import (
 	"cmp"
+	"encoding/binary"
 	"fmt"
 	"math"
 	"slices"
@@ -175,7 +176,7 @@ func (c Column) comparable() (Column, error) {
 		return c.keysInAnyOrder()
 	case isOfDate(err):
 		return c, fmt.Errorf("column %q: %w", c.Name, err)
-	case err == nil && c.Len() > c.gaps():
+	case err == nil && c.Len() > c.Gaps():
 		if _, hasTimes := c.data.(texts).find(func(string) bool { return true }); hasTimes {
 			return c, fmt.Errorf("column %q: %w", c.Name, errUnlikeTimes)
 		}
@@ -185,7 +186,7 @@ func (c Column) comparable() (Column, error) {
 		return c, err
 	}
 	if numbers.Kind() == String {
-		return c.ranks(strings.Compare), nil
+		return c.ranksOfBytes(), nil
 	}
 	value := func(row int) float64 { return numbers.Float(row) }
 	keys = c.ranksOfRows(func(a, b int) int { // 007 and 7 may be two names
@@ -213,6 +214,43 @@ func (c Column) ranksOfRows(compare func(a, b int) int) Column {
 	}
 	c.data = picked(ranks, of)
 	return c
+}
+
+// ranksOfBytes is a faster ranks(strings.Compare).
+func (c Column) ranksOfBytes() Column {
+	t := c.data.(texts)
+	of, first := numbered(t.numbers(), nil)
+	cells := mapped(first, func(row int) keyed { return keyed{row: row} })
+	sortByBytes(t, cells, 0)
+	ranks := make([]int64, len(first))
+	for k, cell := range cells {
+		ranks[of[cell.row]] = int64(k)
+	}
+	c.data = picked(ranks, of)
+	return c
+}
+
+// sortByBytes sorts rows whose texts agree in their first bytes. It takes the next eight as a number.
+func sortByBytes(t texts, cells []keyed, from int) {
+	if len(cells) <= 16 || from >= 64 {
+		slices.SortFunc(cells, func(a, b keyed) int { return strings.Compare(t.text(a.row), t.text(b.row)) })
+		return
+	}
+	for i, cell := range cells {
+		var next [8]byte
+		text := t.text(cell.row)
+		copy(next[:], text[min(from, len(text)):])
+		cells[i].key = binary.BigEndian.Uint64(next[:])
+	}
+	copy(cells, sortKeyed(cells))
+	for start, end := 0, 1; start < len(cells); start, end = end, end+1 {
+		for end < len(cells) && cells[end].key == cells[start].key {
+			end++
+		}
+		if end-start > 1 {
+			sortByBytes(t, cells[start:end], from+8)
+		}
+	}
 }
 
 // joinKeyOf returns the cells by which a join matches. both has the cells of left above those of right.

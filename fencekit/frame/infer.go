@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"math/bits"
 	"slices"
 	"strconv"
 	"strings"
@@ -231,11 +232,10 @@ var errLoses = errors.New("conversion would lose the original formatting")
 // underscores, which no other program writes. A NaN is a missing cell and does not come here.
 
 func parseFloat(text string) (float64, error) {
-	if n, scale, ok := table.Decimal(cutSign(text)); ok { // both are exact, so their quotient is rounded correctly
-		if text[0] == '-' {
-			return -(float64(n) / float64(scale)), nil
-		}
-		return float64(n) / float64(scale), nil
+	if x, ok := parseDecimal(cutSign(text)); ok && text[0] == '-' {
+		return -x, nil
+	} else if ok {
+		return x, nil
 	}
 	v, err := strconv.ParseFloat(text, 64)
 	switch {
@@ -245,6 +245,32 @@ func parseFloat(text string) (float64, error) {
 		return 0, fmt.Errorf("%s is not a float64", quoted(text))
 	}
 	return v, nil
+}
+
+// parseDecimal is the fast path of parseFloat, for at most 19 digits with or without a point. It is exact too.
+func parseDecimal(text string) (x float64, ok bool) {
+	point := strings.IndexByte(text, '.')
+	decimals := (len(text) - 1 - point) * arith.One[int](point >= 0)
+	if digits := len(text) - arith.One[int](point >= 0) - arith.One[int](point == 1 && text[0] == '0'); digits < 1 || digits > 19 {
+		return 0, false
+	}
+	var n uint64
+	for i := range len(text) {
+		if digit := text[i] - '0'; digit <= 9 {
+			n = 10*n + uint64(digit)
+		} else if i != point {
+			return 0, false
+		}
+	}
+	scale := math.Pow10(decimals)
+	if n <= 1<<53 { // both are exact, so their quotient is rounded correctly
+		return float64(n) / scale, true
+	}
+	// Divide to 63 or 64 bits. A remainder sets the last one, so that the conversion does not see a tie.
+	a, b := bits.LeadingZeros64(n), bits.LeadingZeros64(uint64(scale))
+	quotient, remainder := bits.Div64(n<<a>>1, n<<a<<63, uint64(scale)<<b)
+	power := math.Float64frombits(uint64(1023+b-a-63) << 52)
+	return float64(quotient|arith.One[uint64](remainder != 0)) * power, true
 }
 
 func parseInt(text string) (int64, error) {

@@ -110,7 +110,7 @@ func (c Column) withGapsAmongValues() Column {
 	}
 	blanked := c.WithMissing(mapTexts(t, table.IsGap))
 	blanked.data = blanked.data.(texts).compact()
-	if keys, err := blanked.meanings(); (keys.Kind() == Int || isAmbiguous(err)) && blanked.gaps() < c.Len() {
+	if keys, err := blanked.meanings(); (keys.Kind() == Int || isAmbiguous(err)) && blanked.Gaps() < c.Len() {
 		return blanked
 	}
 	return c

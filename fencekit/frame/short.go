@@ -42,5 +42,5 @@ func (f Frame) size(times string) string {
 
 // gaps returns the number of missing cells.
 func (f Frame) gaps() int {
-	return sliceutil.SumOf(f.cols, Column.gaps)
+	return sliceutil.SumOf(f.cols, Column.Gaps)
 }

@@ -66,6 +66,19 @@ func gather[T any](s spans, values []T, missing []bool) cells[T] {
 	case missing == nil:
 		return cells[T]{picked(values, s.rows), s.lo, s.hi}
 	}
+	if !s.overlap {
+		c, n := cells[T]{make([]T, len(s.rows)), make([]int, s.len()), make([]int, s.len())}, 0
+		for i := range s.len() {
+			c.lo[i] = n
+			for _, row := range s.of(i) {
+				c.values[n] = values[row]
+				n += arith.One[int](!missing[row])
+			}
+			c.hi[i] = n
+		}
+		c.values = c.values[:n]
+		return c
+	}
 	present := make([]T, 0, len(s.rows))
 	before := make([]int, len(s.rows)+1) // the present cells before each place
 	for k, row := range s.rows {

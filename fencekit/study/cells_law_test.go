@@ -138,7 +138,8 @@ func (s cellSample) checkEquality(other cellSample, want func(what string, got, 
 		for what, f := range map[string]Figure{"a CDF": present.CDF("row"), "a plot": present.Plot("row", "row"),
 			"a histogram": present.Histogram("row")} {
 			_, _, description := f.By(s.name).Figure().Words()
-			want("By in "+what+": "+description, strings.Count(description, "eries “"), len(s.rungs))
+			series := strings.Count(description, "eries “") + strings.Count(description, "For “")
+			want("By in "+what+": "+description, series, len(s.rungs))
 		}
 	}
 }

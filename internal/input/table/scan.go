@@ -40,11 +40,16 @@ func (s *scanner) fill(n int) {
 	}
 	if s.buf == nil {
 		s.buf = make([]byte, 4<<10)
-	} else if s.line > 1000 && len(s.buf) < window/2 { // the input is long enough to be worth it
-		s.buf = make([]byte, window/2)
+	}
+	room := 2 * len(s.text)
+	if s.line > 2000 && n == window { // a long input is worth longer steps, which copy less
+		if len(s.buf) < window {
+			s.buf = make([]byte, window)
+		}
+		n, room = 3*window, 4*window
 	}
 	var b strings.Builder
-	b.Grow(2 * len(s.text))
+	b.Grow(room)
 	b.WriteString(s.text)
 	for idle := 0; b.Len() < max(n, min(2*len(s.text)-len(s.buf), max(s.MaxRow, 2*window))) && s.err == nil; idle++ {
 		var k int

@@ -41,7 +41,7 @@ var tableGuesses = []guess{
 	{"summarise summarize agg aggregate sum median quantile min max std sd",
 		`For all rows, write $.GroupBy().Summarise(frame.Median("column")). ` + summaries},
 	{"unique distinct valuecounts nunique",
-		`For a row with each value and its count, write $.GroupBy("column").Summarise(frame.Count()).`},
+		`For a row with each value and its count, write $.GroupBy("column").Count().`},
 	{"query loc", `To choose rows, write $.Where("column", "<5"), or $.Filter(func(r study.Record) bool { … }).`},
 	{"dropna dropmissing notna",
 		`To leave out gaps, write $.Filter(func(r study.Record) bool { return r.String("a") != "" }).`},
@@ -64,9 +64,9 @@ var tableGuesses = []guess{
 var guesses = map[string][]guess{
 	"study.Table": tableGuesses,
 	"study.Groups": {
-		{"count size len", "To count the rows of each group, write $.Summarise(frame.Count())."},
+		{"size len", "To count the rows of each group, write $.Count()."},
 		{"quantile percentile", `Write $.Summarise(frame.Quantile("column", 0.95)).`},
-		{"summarize agg aggregate describe sum median min max std sd var first last nunique unique",
+		{"summarize agg aggregate describe min max std sd var first last nunique unique",
 			`Write $.Summarise(frame.Median("column"), frame.Max("column")). ` + summaries},
 	},
 	"study.Record": {{"get value at text str bool float64 int64 number date", cellAdvice},
