@@ -46,6 +46,9 @@ var wordings = [...]wording{
 
 // wordingOf returns the words for the race's write in a run under a posture.
 func (r *race) wordingOf(run *raceRun, posture lease.Posture) wording {
+	if run.write == nil && run.isAborted && r.schedule.Params.EarlyRelease { // no run shows what it would have done
+		return wording{label: "aborted by the check", short: "aborted", title: wordings[trace.LateAborted].title}
+	}
 	if run.write == nil && run.isAborted {
 		return wordings[trace.Circumstances{IsAborted: true, IsLive: r.inTime[r.write]}.Outcome()]
 	}

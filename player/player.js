@@ -205,7 +205,7 @@ function keep() {
 function nanoseconds(text) {
   /** @type {Record<string, number>} */
   const units = { ns: 1, us: 1e3, "µs": 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3600e9 };
-  const parts = text.split(/(?<=[a-z])(?=\d)/).map((part) => /^([\d.]+)(.*)$/.exec(part) ?? []);
+  const parts = (text.match(/[\d.]+[^\d.]*|.+/g) ?? [text]).map((part) => /^([\d.]+)(.*)$/.exec(part) ?? []);
   return Math.round(parts.reduce((sum, [, number, unit]) => sum + Number(number) * units[unit], 0));
 }
 

@@ -67,7 +67,7 @@ func newRace(e fencekit.Experiment, picked fencekit.Picked) (*race, error) {
 		r.stretches = append(r.stretches, r.stretch)
 	}
 	for _, a := range r.stretches[0].runs[0].Arrivals {
-		r.inTime[a.ID] = a.Live && !r.schedule.Params.EarlyRelease // then another margin is another run
+		r.inTime[a.ID] = a.Live
 	}
 	r.addLanes()
 	for _, r.stretch = range r.stretches {

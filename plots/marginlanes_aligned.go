@@ -234,6 +234,9 @@ func (l *alignedLayout) drawWords(i int) {
 	}
 
 	look, at := verdictLooks[w.Outcome()], vg.Point{X: expiry + 0.9*p.LabelSize, Y: check.Y}
+	if w.Outcome() == trace.Destroyed && !w.destroys() {
+		look.words = w.words()
+	}
 	if w.At > w.lease.Until || w.wrongClock() {
 		at.Y = above // the bars reach into the place of the verdict
 	}

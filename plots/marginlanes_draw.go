@@ -99,7 +99,7 @@ func (b marginBody) layout(p *canvas.Renderer, c draw.Canvas) *leaseLayout {
 	}
 	l.tops[b.storages] += (leaseHead - 0.7) * unit
 	for i, w := range b.writes {
-		left, words := scene.Briefly(w.left)+" left: ", marginFates[w.Outcome()].words
+		left, words := scene.Briefly(w.left)+" left: ", w.words()
 		if w.left <= 0 {
 			left = "lease over: "
 		} else if w.left >= time.Second && w.left < 10*time.Second { // tenths are coarser than a slider's steps

@@ -1,6 +1,7 @@
 package frame
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strconv"
@@ -10,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"fence/internal/arith"
+	"fence/internal/colname"
 	"fence/internal/input/duration"
 	"fence/internal/input/table"
 	"fence/internal/lazyregexp"
@@ -18,37 +20,48 @@ import (
 // Numbers returns a text column as numbers or durations if all its cells are such, as 007, 12 ms, $9.40 and 9.5 MB/s
 // are. Their unit becomes the column's, and a word such as n/a is a missing cell. It returns any other column as it is.
 //
+// If m is the only unit, it means minutes only in a column whose name is that of a time.
+//
 // It is an error if the cells differ in their unit, or if there are as many different numbers as other words, and at
 // least two. Such a column has no order. The error names a cell to correct.
 func (c Column) Numbers() (Column, error) {
 	t, isText := c.data.(texts)
-	if !isText || !t.mayBeNumbers() {
+	isNumber := func(word string) bool {
+		_, ok := parseAmount(word)
+		return ok
+	}
+	if !isText || !t.mayHave(isNumber) {
+		return c, nil
+	}
+	if _, hasWords := t.find(func(word string) bool { return !isNumber(word) && !table.IsGap(word) }); hasWords {
+		if word := t.strayAmong(isNumber); word != "" {
+			return c, &StrayError{c.Name, quoted(word) + " is not a number"}
+		}
 		return c, nil
 	}
 	of, first := numbered(t.numbers(), nil)
 	amounts := make([]amount, len(first))
-	var numbers, words []int32
+	var numbers []int32
+	areMetres := t.endInM() && !colname.IsOfTime(c.Name)
 	for k, row := range first {
 		var ok bool
 		if amounts[k], ok = parseAmount(t.text(row)); ok {
 			numbers = append(numbers, int32(k))
-		} else if !table.IsGap(t.text(row)) {
-			words = append(words, int32(k))
+		}
+		if ok && areMetres {
+			amounts[k] = amount{value: amounts[k].duration.Minutes(), unit: "m"}
 		}
 	}
-	text := func(k int32) string { return quoted(t.text(first[k])) }
-	switch {
-	case numbers == nil || words != nil && len(numbers) < max(len(words), 2):
+	if numbers == nil {
 		return c, nil
-	case words != nil:
-		return c, &NumbersError{c.Name, text(words[0]) + " is not a number"}
 	}
+	text := func(k int32) string { return quoted(t.text(first[k])) }
 	unit := amounts[numbers[0]].unit
 	for _, k := range numbers {
 		if math.IsNaN(amounts[k].value) {
-			return c, &NumbersError{c.Name, "the comma in " + text(k) + " could mean two things"}
+			return c, &StrayError{c.Name, "the comma in " + text(k) + " could mean two things"}
 		} else if amounts[k].unit != unit {
-			return c, &NumbersError{c.Name, text(k) + " and " + text(numbers[0]) + " differ in their unit"}
+			return c, &StrayError{c.Name, text(k) + " and " + text(numbers[0]) + " differ in their unit"}
 		}
 	}
 	numbersOnly := owned(picked(mapped(amounts, func(a amount) float64 { return a.value }), of), nil)
@@ -61,36 +74,61 @@ func (c Column) Numbers() (Column, error) {
 	return c, nil
 }
 
-// A NumbersError reports a column of numbers that some cell has made text.
-type NumbersError struct {
+// A StrayError reports a column of numbers, times or versions that some cell has made text.
+type StrayError struct {
 	Column string
 	Reason string // names the cell
 }
 
-func (e *NumbersError) Error() string {
+func (e *StrayError) Error() string {
 	return fmt.Sprintf("column %q holds text, since %s; correct that cell, or leave its row out", e.Column, e.Reason)
 }
 
-// mayBeNumbers spares a column of names, identifiers or timestamps the search for its distinct cells. Of many words, it
-// looks at a sample from all parts.
-func (t texts) mayBeNumbers() bool {
+// mayHave spares a column of names or identifiers a closer look for values of some sort. Of many words, it tries a
+// sample from all parts.
+func (t texts) mayHave(isValue func(string) bool) bool {
 	const sample = 500
-	isNumber := func(word string) bool {
-		_, ok := parseAmount(word)
-		return ok
-	}
 	if len(t.words) > len(t.at)+1 {
 		t = t.compact()
 	}
 	if len(t.words) <= sample {
-		_, found := t.find(isNumber)
+		_, found := t.find(isValue)
 		return found
 	}
-	numbers := 0
+	values := 0
 	for i := range sample {
-		numbers += arith.One[int](isNumber(t.words[i*len(t.words)/sample]))
+		values += arith.One[int](isValue(t.words[i*len(t.words)/sample]))
 	}
-	return numbers > sample/4
+	return values > sample/4
+}
+
+// strayAmong returns the first other word if there are at least two different values, and no more other words.
+func (t texts) strayAmong(isValue func(string) bool) (stray string) {
+	if !t.mayHave(isValue) {
+		return ""
+	}
+	values, words := 0, 0
+	_, first := numbered(t.numbers(), nil)
+	for _, row := range first {
+		if word := t.text(row); isValue(word) {
+			values++
+		} else if !table.IsGap(word) {
+			stray, words = cmp.Or(stray, word), words+1
+		}
+	}
+	if values < max(words, 2) {
+		return ""
+	}
+	return stray
+}
+
+// endInM reports whether all values are like 250m, which may be minutes, metres or millicores.
+func (t texts) endInM() bool {
+	_, found := t.find(func(word string) bool {
+		number, ok := strings.CutSuffix(word, "m")
+		return !table.IsGap(word) && !(ok && isFloat(strings.TrimSpace(number)))
+	})
+	return !found
 }
 
 // An amount is a number with a unit. Its value is NaN if it has none, or if its spelling is ambiguous.
@@ -102,8 +140,11 @@ type amount struct {
 
 const unitOfDurations = "duration"
 
-// unitAfterNumber matches a unit. Most single letters are rather part of a name, as in zone 1a.
-var unitAfterNumber = lazyregexp.New(`^(\p{Sc}|%|[kKMGTBx×]|[\pL°]{2,6}|\pL{1,6}/\pL{1,6})$`)
+// attachedUnit matches the units that need no blank before them. Other letters are part of a name, as in 2pc and 1a.
+var attachedUnit = lazyregexp.New(`^(\p{Sc}|%|[x×]|°\pL|[kKMGT]i?[Bb]?|[kKMGT]?(B|Hz|[bB]ps|W)|\pL{1,6}/\pL{1,6})$`)
+
+// anyUnit matches a unit behind a blank.
+var anyUnit = lazyregexp.New(`^(\p{Sc}|%|[\pL°]{1,8}(/\pL{1,6})?)$`)
 
 func parseAmount(text string) (a amount, ok bool) {
 	a.value = math.NaN()
@@ -123,7 +164,8 @@ func parseAmount(text string) (a amount, ok bool) {
 		a.unit, number = string(r), number[:len(number)-len(unsigned)]+strings.TrimSpace(unsigned[size:])
 	}
 	plain, isNumber := table.Respell(number)
-	if !isNumber || a.unit != "" && !unitAfterNumber.MatchString(a.unit) {
+	if !isNumber || a.unit != "" && !attachedUnit.MatchString(a.unit) &&
+		!(strings.HasSuffix(text, " "+a.unit) && anyUnit.MatchString(a.unit)) {
 		return a, false
 	}
 	if x, err := strconv.ParseFloat(plain, 64); err == nil {

@@ -35,8 +35,10 @@ func (c Column) Parse(text string) (Column, error) {
 	if x, err := strconv.ParseFloat(number, 64); err == nil {
 		return Floats(c.Name, []float64{x}), nil
 	}
-	if a, ok := parseAmount(number); ok && a.unit == c.Unit() && !math.IsNaN(a.value) {
-		return Floats(c.Name, []float64{a.value}), nil
+	if unit := strings.ReplaceAll(c.Unit(), " ", ""); unit != "" && colname.Time(unit) == 0 {
+		if x, err := parseFloat(strings.Replace(number, unit, "", 1)); err == nil {
+			return Floats(c.Name, []float64{x}), nil
+		}
 	}
 	d, err := duration.Parse(text)
 	switch unit := colname.Time(c.Unit()); {
@@ -127,10 +129,13 @@ func (c Column) meetsText(wanted signs, value string) ([]bool, error) {
 		return nil, err
 	} else if wanted[0] || wanted[2] {
 		numbers, err := c.Numbers()
-		if err != nil {
+		if err = cmp.Or(err, c.checkStrayWords()); err != nil {
 			return nil, err
 		}
-		if numbers.Kind() != String {
+		isOther := func(word string) bool { return strings.Trim(word, "0123456789") != "" }
+		if _, hasOthers := t.find(isOther); !hasOthers && !isOther(value) { // they may be too large for a float
+			compare = compareNaturally
+		} else if numbers.Kind() != String {
 			x, err := numbers.Parse(value)
 			if numbers.Kind() == Duration && x.Kind() != Duration {
 				err = fmt.Errorf("%q: must be a duration with its unit, such as 250ms", value)
@@ -169,17 +174,17 @@ func (c Column) meanings() (Column, error) {
 // comparable returns a column that is no text, and has the order of c.
 func (c Column) comparable() (Column, error) {
 	keys, err := c.meanings()
-	switch {
-	case keys.Kind() != String:
+	if keys.Kind() != String {
 		return keys, nil
-	case isAmbiguous(err):
-		return c.keysInAnyOrder()
-	case isOfDate(err):
-		return c, fmt.Errorf("column %q: %w", c.Name, err)
-	case err == nil && c.Len() > c.Gaps():
-		if _, hasTimes := c.data.(texts).find(func(string) bool { return true }); hasTimes {
-			return c, fmt.Errorf("column %q: %w", c.Name, errUnlikeTimes)
+	}
+	if err := c.checkStrayWords(); err != nil {
+		return c, err
+	}
+	if _, hasWords := c.data.(texts).find(func(word string) bool { return !isTime(word) }); !hasWords {
+		if isAmbiguous(err) {
+			return c.keysInAnyOrder()
 		}
+		return c, fmt.Errorf("column %q: %w", c.Name, cmp.Or(err, errUnlikeTimes))
 	}
 	numbers, err := c.Numbers()
 	if err != nil {
@@ -193,6 +198,21 @@ func (c Column) comparable() (Column, error) {
 		return cmp.Or(cmp.Compare(value(a), value(b)), strings.Compare(c.Text(a), c.Text(b)))
 	})
 	return keys.WithMissing(numbers.missing), nil
+}
+
+// checkStrayWords returns an error if a word among times or versions has made a column plain text.
+func (c Column) checkStrayWords() error {
+	isLongVersion := func(word string) bool {
+		return isVersion(word) && (strings.Count(word, ".") > 1 || strings.Contains(word, ".") && c.isSaidToHoldVersions())
+	}
+	t := c.data.(texts)
+	if word := t.strayAmong(isTime); word != "" {
+		return &StrayError{c.Name, quoted(word) + " is not a date or time"}
+	}
+	if word := t.strayAmong(isLongVersion); word != "" && !isVersion(word) {
+		return &StrayError{c.Name, quoted(word) + " is not a version"}
+	}
+	return nil
 }
 
 // ranks returns a text column with the ranks of its cells in their place.

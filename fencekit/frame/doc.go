@@ -82,7 +82,7 @@
 //
 // Only CSV and JSON are exact; the other formats round. Plain CSV and JSON do not store the caption, Meta or kinds.
 // Without a schema, a float column of whole numbers is therefore read back as int64, and in CSV a string column of
-// digits is read back as numbers. JSON cannot represent infinities. CSV with NUL bytes or invalid UTF-8 cannot be read
+// digits is read back as numbers, and a row called total that adds up is skipped. JSON cannot represent infinities. CSV with NUL bytes or invalid UTF-8 cannot be read
 // back. On input, floats are rounded to the nearest float64 and durations are truncated to whole nanoseconds. Dates and
 // versions are read as strings, but compared by their meaning.
 //

@@ -53,6 +53,9 @@ func (in inference) column(cells *textCells) (_ Column, remark string) {
 		return col, remark
 	}
 	text := in.text(cells)
+	if in.isSheet && text.data.(texts).endInM() && !colname.IsOfTime(in.name) {
+		return text, ""
+	}
 	numbers, refusal := in.numbers(text.data.(texts))
 	if numbers.Kind() == Duration && !in.isSheet { // the caller may expect text
 		return numbers, fmt.Sprintf("column %s is read as durations", quoted(in.name))
@@ -64,7 +67,7 @@ func (in inference) column(cells *textCells) (_ Column, remark string) {
 		text = text.withGapsAmongValues()
 	}
 	if _, err := text.Numbers(); err != nil && (refusal == nil || refusal == errLossy) {
-		refusal = errors.New(err.(*NumbersError).Reason)
+		refusal = errors.New(err.(*StrayError).Reason)
 	}
 	if refusal != nil {
 		remark = fmt.Sprintf("column %s is read as text: %v", quoted(in.name), refusal)

@@ -1,6 +1,7 @@
 package frame
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"slices"
@@ -31,7 +32,7 @@ var errNested = errors.New("the first row is nested")
 func (t *jsonTable) readObject() (Frame, error) {
 	rest, err := textfile.ReadAtMost(t.text.in.r, maxJSONObject, 0)
 	if errors.As(err, new(textfile.TooLong)) {
-		return Frame{}, fmt.Errorf("a table that is one object must have at most 256 MiB; %s", useRecords)
+		return Frame{}, fmt.Errorf("a table that begins with a nested object must have at most 256 MiB; %s", useRecords)
 	} else if err != nil {
 		return Frame{}, err
 	}
@@ -40,8 +41,9 @@ func (t *jsonTable) readObject() (Frame, error) {
 	switch {
 	case err != nil:
 		return Frame{}, jsonio.WithLine(text, err)
-	case strings.TrimSpace(string(text[n:])) != "":
-		return Frame{}, t.text.nested
+	case len(bytes.TrimSpace(text[n:])) > 0:
+		t.options.hasOnlyRows = true
+		return t.options.read(bytes.NewReader(text), nil)
 	case !utf8.Valid(text):
 		return Frame{}, errors.New("the text is not UTF-8: save it as UTF-8")
 	}
@@ -130,17 +132,34 @@ func (t *jsonTable) addColumn(name string, cells []string) error {
 	return err
 }
 
+// addMember adds the JSON of a member of the current row. The members of an object become columns of their own.
+func (t *jsonTable) addMember(name, raw string) error {
+	const longestName, deepest = 1000, 16
+	switch {
+	case raw[0] == '{' && len(name) <= longestName && strings.Count(name, ".") < deepest:
+		for key, value := range jsonobject.Members(raw) {
+			if err := t.addMember(name+"."+key, value); err != nil {
+				return err
+			}
+		}
+		return nil
+	case jsonFormOf(raw[0]) == 0:
+		raw = jsonobject.Quote(string(jsonobject.Compact([]byte(raw))))
+	}
+	j, err := t.column([]byte(name))
+	if err != nil {
+		return err
+	}
+	return t.addCell(j, raw)
+}
+
 func (t *jsonTable) addRows(rows []string) error {
 	for _, row := range rows {
 		if row[0] != '{' {
 			return fmt.Errorf("found %s among the rows", quoted(row))
 		}
 		for key, value := range jsonobject.Members(row) {
-			j, err := t.column([]byte(key))
-			if err == nil {
-				err = t.addCell(j, value)
-			}
-			if err != nil {
+			if err := t.addMember(key, value); err != nil {
 				return err
 			}
 		}

@@ -99,7 +99,6 @@ type nearby struct {
 	near         float64
 	sum, squares compensated
 	cubes        float64 // only the skewness needs them, and not to all digits
-	hasNegative  bool
 }
 
 // add adds a value. The errors of the difference and of its square are known exactly (T. J. Dekker, "A floating-point
@@ -108,7 +107,7 @@ func (s *nearby) add(x float64) {
 	d := compensated{x, 0}.plus(-s.near)
 	square := float64(d.sum * d.sum)
 	rest := math.FMA(d.sum, d.sum, -square) + float64(2*d.sum*d.lost)
-	s.cubes, s.hasNegative = s.cubes+float64(square*d.sum), s.hasNegative || x < 0
+	s.cubes += float64(square * d.sum)
 	s.sum = s.sum.join(d)
 	s.squares = s.squares.join(compensated{square, rest})
 }
@@ -154,7 +153,7 @@ func foldedMoments(c cells[float64], totals []float64) []moments {
 		n := float64(c.hi[i] - c.lo[i])
 		squares, shift := front.about(back, n), (front.sum.value()+back.sum.value())/n
 		cubes := front.cubes + back.cubes - float64(shift*(float64(3*squares)+float64(n*shift*shift)))
-		out[i] = moments{int(n), totals[i] / n, squares, cubes, front.hasNegative || back.hasNegative}
+		out[i] = moments{int(n), totals[i] / n, squares, cubes}
 	})
 	return out
 }

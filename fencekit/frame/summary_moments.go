@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"fence/fencekit/interval"
-	"fence/internal/arith"
 )
 
 // Sum computes the sum of a float, int or duration column. The result has the kind of the column, and is missing if there
@@ -47,7 +46,7 @@ func Sum(column string) Summary {
 // The interval of any other constant has no width.
 //
 // For a group of at least five measurements, which are values without a [Role], Student's limits are corrected for the
-// skewness of the sample; see [interval.SkewedLimits]. If no measurement is negative, neither is the lower limit.
+// skewness of the sample; see [interval.SkewedLimits]. If no cell of the column is negative, neither is a limit.
 //
 // A float column with the role [RoleSample] may have any unit, so the size of one event is taken from its values: their
 // common divisor if they are small multiples of one, or else their maximum if that occurs repeatedly. The rules above
@@ -104,11 +103,12 @@ func meanWithInterval(w *work, s Summary, cols []int) (figures, error) {
 	}
 	areMeasured := w.frame.cols[cols[0]].role.Kind == ""
 	limits := meanLimits{level: s.level, allowsForSkew: areMeasured}
-	all := w.momentsOf(cols[0])
-	means := mapped(all, limits.of)
+	means := mapped(w.momentsOf(cols[0]), limits.of)
 	w.correctForFewEvents(cols[0], means, s.level)
-	for i, m := range all {
-		if areMeasured && !m.hasNegative {
+	isBelowZero := func(v interval.Interval) bool { return v.Low < 0 }
+	if areMeasured && slices.ContainsFunc(means, isBelowZero) &&
+		!slices.ContainsFunc(w.numbersOf(cols[0]).cells.values, func(x float64) bool { return x < 0 }) {
+		for i := range means {
 			means[i].Low = max(means[i].Low, 0)
 		}
 	}
@@ -165,11 +165,10 @@ func (w *work) intervalsAs(source int, all []interval.Interval) (figures, error)
 
 // moments are what mean and spread are computed from. The mean of nothing is NaN.
 type moments struct {
-	n           int
-	mean        float64
-	squares     float64 // of the distances from the mean, added up
-	cubes       float64 // likewise
-	hasNegative bool
+	n       int
+	mean    float64
+	squares float64 // of the distances from the mean, added up
+	cubes   float64 // likewise
 }
 
 func (m moments) variance() float64 {
@@ -203,15 +202,14 @@ func momentsOf(values []float64, sum float64) moments {
 	n := float64(len(values))
 	mean := sum / n
 	var squares compensated
-	distances, cubes, negatives := 0.0, 0.0, 0
+	distances, cubes := 0.0, 0.0
 	for _, x := range values {
 		d := x - mean
 		distances += d
 		squares = squares.plus(float64(d * d))
 		cubes += float64(d * d * d)
-		negatives += arith.One[int](x < 0)
 	}
-	return moments{len(values), mean, max(0, squares.value()-float64(distances*distances)/n), cubes, negatives > 0}
+	return moments{len(values), mean, max(0, squares.value()-float64(distances*distances)/n), cubes}
 }
 
 // total returns the compensated sum.

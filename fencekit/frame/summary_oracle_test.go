@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/interval"
+	"fence/internal/sliceutil"
 )
 
 // groupable has key columns of four kinds with few values and value columns of all kinds, all with missing cells.
@@ -219,8 +220,6 @@ func wantNumbers(x string, v []float64) map[string]float64 {
 	}
 	if len(v) == 0 {
 		sum = math.NaN()
-	} else if slices.Min(v) >= 0 {
-		m.Low = max(m.Low, 0)
 	}
 	if events, ok := wantEvents(v); ok && len(v) > 1 {
 		m = events
@@ -253,6 +252,9 @@ func checkNumbers(t *testing.T, f frame.Frame, rows []int, out frame.Frame, row 
 	for _, x := range []string{"x", "i", "d"} {
 		for name, want := range wantNumbers(x, present(t, f, x, rows)) {
 			got := number(t, out, x+name, row)
+			if name == "_mean_low" && slices.Min(append(present(t, f, x, sliceutil.UpTo(f.Rows())), 0)) == 0 {
+				want = max(want, 0)
+			}
 			// Rounding to the nanosecond may fall either way at a half.
 			if !closeTo(got, want) && !(x == "d" && math.Abs(got-want) <= 1) {
 				t.Fatalf("%s%s of rows %v: got %v, want %v in\n%v", x, name, rows, got, want, f)

@@ -21,7 +21,11 @@ type texts struct {
 type lexicon struct {
 	words      []string // words[0] is ""
 	isDistinct bool     // no word is listed twice
+	wordCache
+}
 
+// A wordCache holds what follows from the words. The notebook kernel knows this type by its name, and does not store it.
+type wordCache struct {
 	idsOnce sync.Once
 	ids     []int32 // the same number for equal words
 

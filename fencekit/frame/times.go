@@ -85,10 +85,7 @@ func (c Column) dateOrders() (orders timestamp.Order) {
 	return orders
 }
 
-func isOfDate(err error) bool {
-	_, ok := errors.AsType[*timestamp.DateError](err)
-	return ok
-}
+func isTime(text string) bool { return timestamp.CheckCell(text) == nil }
 
 func isAmbiguous(err error) bool {
 	e, ok := errors.AsType[*timestamp.DateError](err)

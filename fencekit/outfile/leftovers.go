@@ -11,10 +11,12 @@ import (
 	"syscall"
 )
 
-// host is part of each temporary name, since a process number says nothing on another machine that shares the folder.
+// host is part of each temporary name, since a process number says nothing on another machine that shares the folder,
+// or in a container with its own processes.
 var host = sync.OnceValue(func() string {
-	name, _ := os.Hostname() // machines without one share the empty name
-	return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(name)))
+	name, _ := os.Hostname()                         // machines without one share the empty name
+	processes, _ := os.Readlink("/proc/self/ns/pid") // only Linux has several
+	return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(name+processes)))
 })
 
 // cleaned holds the folders from which this process has removed leftovers.

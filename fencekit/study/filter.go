@@ -17,7 +17,7 @@ import (
 //
 // As in pandas, a missing cell is not below, above or equal to anything. [Record.Float] gives NaN for it. If keep reads
 // it in another way, Filter tries a very low value, a very high one and some between, and keeps the row if the result
-// does not depend on them. So keep should have no side effects.
+// does not depend on them. So keep should have no side effects, and !(d > limit) then means d <= limit.
 //
 // Like [Table.Where], it sees estimates and not their limits, and the rows that remain keep the caveats of the columns
 // that keep has read. [Table.Parameters] names those columns. Unlike with Where, the result may have no rows.
@@ -97,8 +97,8 @@ func try(keep func(Record) bool, r Record) bool {
 	return keep(r)
 }
 
-// standIns returns the values to try for a gap: one far below the cells, one far above, their median, and further ones
-// all over their range.
+// standIns returns the values to try for a gap: one far below the cells, one far above, their median, further ones
+// all over their range, and one of every magnitude.
 func (in *input) standIns(as cellType) []int64 {
 	if in.tried[as] != nil {
 		return in.tried[as]
@@ -127,6 +127,9 @@ func (in *input) standIns(as cellType) []int64 {
 	for i := range parts {
 		low, high := cells[i*(len(cells)-1)/parts], cells[(i+1)*(len(cells)-1)/parts]
 		values = append(values, low, low/2+high/2, high)
+	}
+	for x := int64(1); x < 1<<55; x *= 2 {
+		values = append(values, x, -x)
 	}
 	in.tried[as] = sliceutil.Distinct(values)
 	return in.tried[as]

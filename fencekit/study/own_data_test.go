@@ -16,6 +16,7 @@ import (
 	"fence/fencekit/locks"
 	"fence/fencekit/nb"
 	"fence/fencekit/recordings"
+	"fence/internal/sliceutil"
 )
 
 func writeFile(t *testing.T, name, text string) string {
@@ -119,6 +120,7 @@ func TestFilterKeepsTheRowsThatPandasKeeps(t *testing.T) {
 		"swapped": func(x read) bool { return x("b") > 2 || x("a") > 5 },
 		"and":     func(x read) bool { return x("a") < 5 && x("b") > 2 },
 		"outside": func(x read) bool { return x("a") < 2 || x("a") > 4 },
+		"beyond":  func(x read) bool { return x("a") < 100 || x("a") > 200 },
 		"inside":  func(x read) bool { return x("a") > 1 && x("a") < 6 },
 		"two":     func(x read) bool { return x("a") >= x("b") },
 		"sum":     func(x read) bool { return x("a")-x("b") < 2 },
@@ -244,4 +246,46 @@ func TestASweepRefusesARecordingWithASkippedRow(t *testing.T) {
 	refuses(t, "#3,9000", func() { Sweep("pause=file("+path+")", "trials=5") },
 		func() { SweepFamily(&locks.Family, "algorithm=plain", "pause=file("+path+")", "runs=1") })
 	refuses(t, "is JSON", func() { Sweep("pause=file(" + writeFile(t, "p.json", `[{"pause_ms": 1}]`) + ")") })
+}
+
+func TestTextThatOnlyLooksLikeValues(t *testing.T) {
+	for text, want := range map[string]string{
+		"x\n3pc\npaxos\n2pc\n":              "2pc,3pc,paxos",
+		"x\n2nd\n1st\n3rd\n":                "1st,2nd,3rd",
+		"x\n1.3.6.1.2.0\n1.3.6.1.2\n":       "1.3.6.1.2,1.3.6.1.2.0",
+		"x y\n17 %\n5 %\n":                  "5%,17%",
+		"x y\nnode 2\nnode 1\n":             "node 1,node 2",
+		"x\n01/02/2026\npending\n":          "01/02/2026,pending",
+		"x,y\nmin,1\nmax,3\nmean,2\n":       "max,mean,min",
+		"x,y\na,$1.50\nb,$2\nTotal,$3.50\n": "a,b",
+		"x,y\na,9 MB\nb,10 MB\nAll,19 MB\n": "a,b",
+		"x,y\na,9\nb,10\nall,7\n":           "a,all,b",
+	} {
+		m := readText(t, text)
+		name := m.Columns()[0]
+		sorted := m.GroupBy(name).Count().Sort(name)
+		got := strings.Join(sliceutil.Map(sorted.Rows(), func(r Record) string { return r.String(name) }), ",")
+		if strings.ReplaceAll(got, " %", "%") != want {
+			t.Errorf("%q: got %s, want %s", text, got, want)
+		}
+	}
+	for cell, text := range map[string]string{"main": "x\n1.10.2\nmain\n1.9.0\n", "max": "x,y\n1,5\n2,9\nmax,7\n",
+		"pending": "x\npending\n13/02/2026\n14/01/2026\n", "01.02.26": "x\n01.02.26\n02.01.26\n"} {
+		m := readText(t, text)
+		refuses(t, cell, func() { m.Sort("x") }, func() { m.Where("x", ">=1.9.0") })
+	}
+	pods := readText(t, "cpu,lease\n250m,1m\n1500m,5m\n1m,\n")
+	wantColumn(t, pods.GroupBy().Sum("cpu"), "cpu", "1751")
+	wantColumn(t, pods.Where("lease", ">90s"), "cpu", "1500m")
+	wantColumn(t, pods.Where("lease", ""), "cpu", "1m")
+	wantColumn(t, Sweep("pause=10s,exp(1s),2s", "postures=check", "trials=2").Sort("pause"), "pause", "2s", "10s", "exp(1s)")
+}
+
+func TestALimitStopsAtZeroOnlyIfNoCellIsNegative(t *testing.T) {
+	for other, stops := range map[string]bool{"12": true, "-12": false} {
+		lows := readText(t, "g,x\na,3\na,40\nb,"+other+"\n").GroupBy("g").Mean("x").Floats("x_low")
+		if (lows[0] == 0) != stops {
+			t.Errorf("beside %s, got the limit %v", other, lows[0])
+		}
+	}
 }

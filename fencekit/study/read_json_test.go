@@ -1,6 +1,7 @@
 package study
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -44,13 +45,19 @@ func TestEachShapeOfJSONGivesTheSameTable(t *testing.T) {
 	wantColumn(t, readJSONText(t, `{"3": {"s": "a", "n": 1}, "7": {"s": "b", "n": 2}}`), "index", "3", "7")
 	wantColumn(t, readJSONText(t, `{"system": "NaN x", "n": [1, -Infinity]}`), "system", "NaN x", "NaN x")
 	wantColumn(t, readJSONText(t, `{"n": [Infinity, -Infinity]}`), "n", "+Inf", "-Inf")
+	const first, second = `{"http": {"status": 200, "tls": {}}, "tags": ["a", 1]}`, `{"http": {"status": 503}}`
+	for _, form := range []string{"%s\n%s", "[%s, %s]", `{"results": [%s, %s]}`} {
+		m := readJSONText(t, fmt.Sprintf(form, first, second))
+		wantColumn(t, m, "http.status", "200", "503")
+		wantColumn(t, m, "tags", `["a",1]`, "")
+	}
 }
 
 func TestAnotherShapeOfJSONNamesTheRightOne(t *testing.T) {
 	for _, text := range []string{
-		`[{"a": {"b": 1}}]`, `[[1, 2]]`, `{"a": [1], "b": [1, 2]}`, `{"a": [{"x": 1}], "b": [{"x": 2}]}`,
-		`{"results": [{"times": [1, 2]}]}`, `{"columns": ["a"], "index": [0], "data": [[1, 2]]}`,
-		`{"a": [1], "b": {"c": 2}}`, `{"a": {"x": 1, "x": 2}, "b": {"x": 1, "x": 2}}`, `{"a": [1]} {"a": [2]}`,
+		`[[1, 2]]`, `{"a": [1], "b": [1, 2]}`, `{"a": [{"x": 1}], "b": [{"x": 2}]}`,
+		`{"columns": ["a"], "index": [0], "data": [[1, 2]]}`,
+		`{"a": [1], "b": {"c": 2}}`, `{"a": {"x": 1, "x": 2}, "b": {"x": 1, "x": 2}}`,
 	} {
 		refuses(t, `orient="records"`, func() { readJSONText(t, text) })
 	}

@@ -67,6 +67,9 @@ func (t Table) hasDataOf(path string) bool {
 	if !slices.Contains([]string{".csv", ".tsv", ".json", ".jsonl", ".ndjson"}, strings.ToLower(filepath.Ext(path))) {
 		return false
 	}
+	if _, err := frame.ReadFile(path); err != nil && strings.EqualFold(filepath.Ext(path), ".json") {
+		return false // it is no list of flat rows, so it may hold more than the table
+	}
 	stored, _, err := readFile(path)
 	if err != nil || slices.ContainsFunc(stored.f.Columns(), func(name string) bool { return !t.has(name) }) {
 		return false

@@ -137,6 +137,8 @@ func TestAPackagesVariablesLastOrAreNamed(t *testing.T) {
 		func Slack() int { return slack }
 		func Draw() (int, int) { seen[key{1}]++; return seen[key{1}], source.Intn(100) }
 		func Lazy() int { once.Do(func() { n := slack; hook = func() int { return n } }); return hook() }
+		var (loaded sync.Once; level int)
+		func Level(add int) int { loaded.Do(func() { level = 3 }); level += add; return level }
 		func HasHook() bool { return hook != nil }
 		func Raise() { own.n++ }
 		func Own() int { return own.n + alias.n }
@@ -144,6 +146,8 @@ func TestAPackagesVariablesLastOrAreNamed(t *testing.T) {
 	s.run([]cellCase{
 		{code: "import `lib`\nlib.SetSlack(7)\np := lib.Wary()"},
 		{code: "lib.Slack()", shows: "7"},
+		{code: "lib.Level(4)", shows: "7"},
+		{code: "lib.Level(1)", shows: "8"},
 		{code: "fmt.Println(lib.Draw())", shows: "1 81"},
 		{code: "fmt.Println(lib.Draw())", shows: "2 87"},
 		{code: "t := study.With(p).Sweep(`postures=p`, `trials=7`)"},

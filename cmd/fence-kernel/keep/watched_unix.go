@@ -7,7 +7,9 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
+	"runtime"
 	"slices"
+	"strings"
 
 	"fence/cmd/fence-kernel/internal/codec"
 	"fence/cmd/fence-kernel/internal/store"
@@ -44,7 +46,8 @@ func collectWatched() {
 			continue
 		}
 		isChanged := registry().Digest(target) != settingDigests[s.ID]
-		isFunc := target.Elem().Kind() == reflect.Func && !target.Elem().IsNil()
+		isClosure := target.Elem().Kind() == reflect.Func && !target.Elem().IsNil() &&
+			mayCapture(runtime.FuncForPC(target.Elem().Pointer()).Name())
 		if lost := index().Entries[s.ID]; s.Used && lost.Effect != "" && !isChanged {
 			failLater(fmt.Sprintf("This cell saw the initial value of %s, which cell [%d] had changed: %s. Set it in "+
 				"the cell that uses it, or keep it in a variable of the notebook.", s.Name, lost.Cell, lost.Effect))
@@ -56,7 +59,7 @@ func collectWatched() {
 			changed = append(changed, s)
 		case variables[s.ID].value.IsValid():
 			kept = append(kept, s)
-		case isFunc && s.Used && index().Entries[s.ID].Effect == "": // no digest shows a change
+		case isClosure && s.Used && index().Entries[s.ID].Effect == "": // no digest shows a change
 			index().Entries[s.ID] = store.Entry{Doubt: "any variables that this func has captured cannot be stored"}
 		}
 	}
@@ -70,6 +73,11 @@ func collectWatched() {
 	for _, s := range append(changed, kept...) {
 		variables[s.ID].value = copyOf(targetOf(s))
 	}
+}
+
+// mayCapture reports whether a function's name is that of a literal or a method value.
+func mayCapture(name string) bool {
+	return strings.Contains(name, ".func") || strings.HasSuffix(name, "-fm")
 }
 
 // obstacleOf says why the changed settings cannot be stored with the kept ones, or returns "".

@@ -36,9 +36,6 @@ func (t *sheet) duration(at int, text string) (time.Duration, error) {
 	if len(text) > longest {
 		return 0, fmt.Errorf("%q is not a duration", textfile.Clip(text))
 	}
-	if text != "" && table.IsGap(text) { // as an empty cell
-		text = ""
-	}
 	number, unit := table.CutUnit(text)
 	number, err := t.rows.Number(at, number)
 	if err != nil {

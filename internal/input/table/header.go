@@ -209,7 +209,16 @@ func (t *Reader) hasColumnsBetweenBlanks() bool {
 			slices.ContainsFunc(row.Cells, Cell.numeric)
 	}
 	differs := func(row Row) bool { return row.broken || len(row.Cells) != len(header.Cells) }
-	return len(header.Cells) > 1 && !slices.ContainsFunc(below, differs) && slices.ContainsFunc(below, isSplit)
+	if len(header.Cells) < 2 || slices.ContainsFunc(below, differs) || !slices.ContainsFunc(below, isSplit) {
+		return false
+	}
+	for i, first := range below[0].Cells { // a word that stands beside every number is its unit or its name
+		isOther := func(row Row) bool { return row.Cells[i].Text != first.Text }
+		if len(header.Cells) == 2 && !first.numeric() && !slices.ContainsFunc(below, isOther) {
+			return false
+		}
+	}
+	return true
 }
 
 // split picks the header from the first rows, and returns the rows below it that are no comments.

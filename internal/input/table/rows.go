@@ -18,6 +18,7 @@ type column struct {
 	unproven       bool // the mark is a guess
 	remark         string
 	figures, words int     // cells that are numbers or times, and other cells that are not empty
+	values         int     // numbers and amounts
 	sum, part      float64 // of all numbers, and of those since the last row of totals
 }
 

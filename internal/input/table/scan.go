@@ -42,7 +42,7 @@ func (s *scanner) fill(n int) {
 		s.buf = make([]byte, 4<<10)
 	}
 	room := 2 * len(s.text)
-	if s.line > 2000 && n == window { // a long input is worth longer steps, which copy less
+	if s.line > 2000 && n == window && len(s.text) > window/2 { // a long input is worth longer steps, which copy less
 		if len(s.buf) < window {
 			s.buf = make([]byte, window)
 		}

@@ -126,6 +126,7 @@ type Reader struct {
 	summed         bool // the last row was one of totals
 	guarded        bool // see unguard
 	lacksFirstCell bool // some row of data does
+	hasStatistics  bool // some row of data is called min or the like
 	remarks        []remark
 	passed         [][]Suspect // single lines that were left out, and the lines of each row that has several
 
@@ -201,7 +202,7 @@ func (t *Reader) RowRemarks() (all []string) {
 		}
 		all = append(all, r.what)
 	}
-	if remark := t.quoteRemark(); remark != "" {
+	if remark := t.quoteRemark(); remark != "" && !t.in.Exact {
 		all = append(all, remark)
 	}
 	return all

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 )
 
 // isData tells data from a repeated header and from totals.
@@ -47,13 +48,27 @@ func (t *Reader) tally() []column {
 func (t *Reader) count(c *column, cell Cell) {
 	switch {
 	case cell.figure():
-		if c.figures++; !math.IsNaN(c.sum) {
-			x := t.value(c, cell.Text)
-			c.sum, c.part = c.sum+x, c.part+x
+		c.figures++
+	case !cell.filled() || IsGap(cell.Text):
+		return
+	default:
+		if c.words++; !IsNumber(withoutUnit(cell.Text)) {
+			return
 		}
-	case cell.filled() && !IsGap(cell.Text):
-		c.words++
 	}
+	if c.values++; !math.IsNaN(c.sum) {
+		x := t.value(c, cell.Text)
+		c.sum, c.part = c.sum+x, c.part+x
+	}
+}
+
+// withoutUnit returns the number in a cell such as $10.50, 9 MB or 40%.
+func withoutUnit(text string) string {
+	isCurrency := func(r rune) bool { return r == ' ' || r >= '$' && unicode.Is(unicode.Sc, r) }
+	if text = strings.TrimLeftFunc(text, isCurrency); text == "" || text[0] > '9' || len(text) > 30 {
+		return ""
+	}
+	return strings.TrimRightFunc(text, func(r rune) bool { return r < '0' || r > '9' })
 }
 
 func (t *Reader) repeatsHeader(row Row) bool {
@@ -77,11 +92,18 @@ func (t *Reader) isTotals(row Row) bool {
 		if t.rows < 2 || !t.addsUp(row, noLabel) {
 			return false
 		}
-	case t.summed, t.columns[at].onlyFigures() && !t.in.KeepRows:
+	case label == allLabel:
+		return t.rows > 1 && (t.addsUp(row, sumLabel) || t.addsUp(row, meanLabel))
+	case t.summed:
 		return true
+	case label == meanLabel && t.hasStatistics: // it is one more of them
+		return false
+	case t.columns[at].onlyFigures() && !t.in.KeepRows && (label != otherLabel || !t.in.KeepMarked || t.startsWithTimes()):
+		return true // but in a table of results, max may be a setting
 	case t.addsUp(row, label) && (t.rows > 1 || strings.TrimSpace(t.in.text) == ""): // the second row may equal the first by chance
 		return true
 	}
+	t.hasStatistics = t.hasStatistics || label == otherLabel
 	t.note(row, "may be a row of totals, and is kept")
 	return false
 }
@@ -94,7 +116,7 @@ func (t *Reader) addsUp(row Row, label int) (proved bool) {
 		x := t.value(c, cell.Text)
 		near := func(y float64) bool { return math.Abs(x-y) <= 0.005*math.Abs(y) } // cells are saved as they are shown, rounded
 		isSum := (label == sumLabel || label == noLabel) && (near(c.sum) || near(c.part))
-		isMean := near(c.sum / float64(c.figures))
+		isMean := near(c.sum / float64(c.values))
 		switch {
 		case isSum, label == meanLabel && isMean:
 			proved = proved || x != 0
@@ -110,6 +132,9 @@ func (t *Reader) addsUp(row Row, label int) (proved bool) {
 func (t *Reader) value(c *column, text string) float64 {
 	if digits, scale, ok := Decimal(text); ok && (c.mark == '.' || scale == 1 && text[len(text)-1] != '.') {
 		return float64(digits) / float64(scale)
+	}
+	if !IsNumber(text) {
+		text = withoutUnit(text)
 	}
 	text, unit := CutUnit(text)
 	if c.mark != '.' || strings.ContainsFunc(text, func(r rune) bool { return r < '.' || r > '9' }) {
@@ -128,6 +153,7 @@ const (
 	sumLabel
 	meanLabel
 	otherLabel
+	allLabel // as pandas calls its margins, and people a setting
 )
 
 // labelOf goes by the first word of a cell.
@@ -148,6 +174,8 @@ func labelOf(text string) int {
 		return meanLabel
 	case "median", "min", "max", "count":
 		return otherLabel
+	case "all":
+		return allLabel
 	}
 	return noLabel
 }

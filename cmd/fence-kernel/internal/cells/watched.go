@@ -160,7 +160,7 @@ func (s State) sharingFiles() map[string]string {
 var (
 	// statelessType matches the library types whose methods change nothing that a later cell would miss.
 	statelessType = lazyregexp.New(`^(error|(regexp|template|log|os|embed)\.\w+|time\.(Time|Location)|` +
-		`sync\.(R?W?Mutex|Once|Pool)|study\.(Option|Table)|frame\.Frame|dist\.Dist|\w+\.Family)$`)
+		`sync\.(R?W?Mutex|Pool)|study\.(Option|Table)|frame\.Frame|dist\.Dist|\w+\.Family)$`)
 	// readingFunc matches common functions that neither change nor keep their arguments.
 	readingFunc = lazyregexp.New(`^(len|cap|fmt\.(Print|Sprint)\w*|strings\.Join|slices\.(Contains|Index)|` +
 		`maps\.Keys|study\.(With|FromStructs))$`)

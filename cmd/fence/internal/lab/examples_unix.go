@@ -66,13 +66,18 @@ func addExamples(dir string) (written int, err error) {
 }
 
 // digestLine identifies a file of the examples. For a notebook, it ignores what running and saving it change: outputs,
-// counts, metadata other than tags, and the empty cell that Shift-Enter adds.
+// counts, metadata other than tags and types of slides, and the empty cell that Shift-Enter adds.
 func digestLine(name string, content []byte) string {
 	var notebook struct {
 		Cells []struct {
 			Type     string `json:"cell_type"`
 			Source   any    // a text, or a list of its lines
-			Metadata struct{ Tags []string }
+			Metadata struct {
+				Tags      []string
+				Slideshow struct {
+					Type string `json:"slide_type"`
+				}
+			}
 		}
 	}
 	if path.Ext(name) == ".ipynb" && json.Unmarshal(content, &notebook) == nil {
@@ -83,7 +88,7 @@ func digestLine(name string, content []byte) string {
 				source = fmt.Sprint(lines...)
 			}
 			if source != "" {
-				content = fmt.Appendf(content, "%q %q %q\n", c.Type, c.Metadata.Tags, source)
+				content = fmt.Appendf(content, "%q %q %q%s\n", c.Type, c.Metadata.Tags, source, c.Metadata.Slideshow.Type)
 			}
 		}
 	}
