@@ -160,7 +160,8 @@ func (r *race) frame(what fencekit.Phenomenon) error {
 	length := r.at - r.begin
 	r.from, r.to = r.begin-length/14, r.at+length/5
 	for _, c := range story.Checks {
-		if c.ID == r.write && what == fencekit.Cancelled { // the margin is at the end of the lease as its client sees it
+		// the margin is at the end of the lease as its client sees it
+		if c.ID == r.write && what == fencekit.Cancelled {
 			r.to = max(r.to, c.At+c.Remaining+length/14)
 		}
 	}

@@ -28,7 +28,8 @@ func registerGuardedTransports(connectionFile *os.File) error {
 	}
 	users := []int{os.Geteuid(), 0, int(info.Sys().(*syscall.Stat_t).Uid)}
 	for name, network := range map[string]string{"tcp": "tcp", "ipc": "unix"} {
-		_ = zmq4.RegisterTransport(guardedPrefix+name, guardedTransport{transport.New(network), users}) // the first stays
+		// the first stays
+		_ = zmq4.RegisterTransport(guardedPrefix+name, guardedTransport{transport.New(network), users})
 	}
 	return nil
 }

@@ -457,7 +457,8 @@ func TestWhatWasAssumedIsSaid(t *testing.T) {
 }
 
 func TestAPlainCSVChangesOnlyAsASheet(t *testing.T) {
-	for text, want := range map[string]string{"s,d\na,1\n,\n": "s,d\na,1\n", "s,d\na,\"1,024.5\"\n": "s,d\na,1024.5\n"} {
+	for text, want := range map[string]string{"s,d\na,1\n,\n": "s,d\na,1\n",
+		"s,d\na,\"1,024.5\"\n": "s,d\na,1024.5\n"} {
 		if r := convertWith(t.Context(), text, "--from", "csv", "--to", "csv", "-", "-"); r.out != text {
 			t.Errorf("got %+v, want %q", r, text)
 		}

@@ -62,7 +62,8 @@ func (c *Cells[T]) add(v T, missing bool) {
 	c.values = append(c.values, v)
 }
 
-// column returns the cells so far. It shares all but strings: cells are only ever added behind the end that the column knows.
+// column returns the cells so far. It shares all but strings: cells are only ever added behind the end that the column
+// knows.
 func (c *Cells[T]) column() Column {
 	n := len(c.values)
 	out := Column{Name: c.name, Meta: c.meta, data: stored(c.values[:n:n])}

@@ -203,7 +203,8 @@ func (c Column) comparable() (Column, error) {
 // checkStrayWords returns an error if a word among times or versions has made a column plain text.
 func (c Column) checkStrayWords() error {
 	isLongVersion := func(word string) bool {
-		return isVersion(word) && (strings.Count(word, ".") > 1 || strings.Contains(word, ".") && c.isSaidToHoldVersions())
+		points := strings.Count(word, ".")
+		return isVersion(word) && (points > 1 || points == 1 && c.isSaidToHoldVersions())
 	}
 	t := c.data.(texts)
 	if word := t.strayAmong(isTime); word != "" {
@@ -280,7 +281,8 @@ func joinKeyOf(both, left, right Column) Column {
 	}
 	a, errA := left.timeline() // each side has its own order of day and month
 	b, errB := right.timeline()
-	if errA == nil && errB == nil && a.Alike && b.Alike && a.First.Has == b.First.Has && a.First.Zoned == b.First.Zoned {
+	if errA == nil && errB == nil && a.Alike && b.Alike && a.First.Has == b.First.Has &&
+		a.First.Zoned == b.First.Zoned {
 		both.data = timeKeys(append(a.times(), b.times()...))
 	}
 	return both

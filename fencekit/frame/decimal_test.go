@@ -36,11 +36,13 @@ func TestManyValuesSortAndGroupAsInTheStandardLibrary(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	texts, floats := make([]string, 40_000), make([]float64, 40_000)
 	for i := range texts {
-		texts[i] = strings.Repeat("long prefix ", r.IntN(8)) + "x" + strconv.Itoa(r.IntN(1<<(5+i%15))) + "\x00"[:r.IntN(2)]
+		texts[i] = strings.Repeat("long prefix ", r.IntN(8)) + "x" + strconv.Itoa(r.IntN(1<<(5+i%15))) +
+			"\x00"[:r.IntN(2)]
 		floats[i] = math.Round(r.NormFloat64()*1e6) * math.Pow10(r.IntN(9)-6)
 	}
 	f := Must(New(Strings("text", texts), Floats("x", floats)))
-	if got := Must(Col[string](Must(f.Sort(Asc("text"))), "text")); !slices.Equal(got, slices.Sorted(slices.Values(texts))) {
+	if got := Must(Col[string](Must(f.Sort(Asc("text"))), "text")); !slices.Equal(got,
+		slices.Sorted(slices.Values(texts))) {
 		t.Error("the texts are not in order")
 	}
 	if got := Must(Col[string](Must(f.Distinct("text")), "text")); !slices.Equal(got, sliceutil.Distinct(texts)) {

@@ -61,9 +61,9 @@
 //	string     anything else
 //
 // For the first four kinds, an empty field and words such as NA, n/a, NaN, null, None and - are missing cells, whether
-// quoted or not, and spaces around an unquoted cell are ignored. In a string column, only an unquoted empty field is missing,
-// and "" is an empty string. A column with only missing cells is float64, unless it contains quotes or has no rows;
-// then it is a string column.
+// quoted or not, and spaces around an unquoted cell are ignored. In a string column, only an unquoted empty field is
+// missing, and "" is an empty string. A column with only missing cells is float64, unless it contains quotes or has no
+// rows; then it is a string column.
 //
 // In JSON, numbers become int64 or float64 by the same rule, or strings if neither can represent them. Strings become
 // durations or strings. Null values and absent keys are missing cells.
@@ -74,17 +74,16 @@
 // A file with a schema or a matching sidecar is read without assumptions. Any other file is read by the rules in
 // docs/reference/file-formats.md#tables, and [Frame.Remarks] lists the assumptions. A plain file with commas keeps its
 // empty rows, and "1,024.5" as text; [ReadSheet], and --sheet of fence-parquet, read those as a spreadsheet means them.
-// If a file has changed since its sidecar was written, the columns that kept their names keep their kinds, but not their
-// units. Results that were saved without a [Role] get theirs when they are
-// read.
+// If a file has changed since its sidecar was written, the columns that kept their names keep their kinds, but not
+// their units. Results that were saved without a [Role] get theirs when they are read.
 //
 // # Limits
 //
 // Only CSV and JSON are exact; the other formats round. Plain CSV and JSON do not store the caption, Meta or kinds.
 // Without a schema, a float column of whole numbers is therefore read back as int64, and in CSV a string column of
-// digits is read back as numbers, and a row called total that adds up is skipped. JSON cannot represent infinities. CSV with NUL bytes or invalid UTF-8 cannot be read
-// back. On input, floats are rounded to the nearest float64 and durations are truncated to whole nanoseconds. Dates and
-// versions are read as strings, but compared by their meaning.
+// digits is read back as numbers, and a row called total that adds up is skipped. JSON cannot represent infinities. CSV
+// with NUL bytes or invalid UTF-8 cannot be read back. On input, floats are rounded to the nearest float64 and
+// durations are truncated to whole nanoseconds. Dates and versions are read as strings, but compared by their meaning.
 //
 // Only HTML and LaTeX show units, and only HTML shows meanings. Text is aligned by display width, which is two for wide
 // East Asian characters and zero for combining marks. Columns can still be misaligned on a terminal that draws several

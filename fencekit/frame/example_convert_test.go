@@ -13,7 +13,8 @@ func ExampleConvert() {
 	f := frame.Must(frame.ReadCSV(strings.NewReader("posture,waits\ncheck,12\nfencing,lost\nstrict,30\n")))
 	_, err := frame.Convert[int64](f, "waits")
 	fmt.Println(err)
-	f = frame.Must(frame.CSV{Missing: []string{"lost"}}.Read(strings.NewReader("posture,waits\ncheck,12\nfencing,lost\n")))
+	options := frame.CSV{Missing: []string{"lost"}}
+	f = frame.Must(options.Read(strings.NewReader("posture,waits\ncheck,12\nfencing,lost\n")))
 	f = frame.Must(frame.Convert[float64](f, "waits"))
 	fmt.Print(frame.Must(f.Info().Select("column", "kind", "missing")))
 	// Output:

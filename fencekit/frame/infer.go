@@ -251,7 +251,8 @@ func parseFloat(text string) (float64, error) {
 func parseDecimal(text string) (x float64, ok bool) {
 	point := strings.IndexByte(text, '.')
 	decimals := (len(text) - 1 - point) * arith.One[int](point >= 0)
-	if digits := len(text) - arith.One[int](point >= 0) - arith.One[int](point == 1 && text[0] == '0'); digits < 1 || digits > 19 {
+	digits := len(text) - arith.One[int](point >= 0) - arith.One[int](point == 1 && text[0] == '0')
+	if digits < 1 || digits > 19 {
 		return 0, false
 	}
 	var n uint64

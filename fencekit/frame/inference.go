@@ -47,8 +47,8 @@ func (in inference) column(cells *textCells) (_ Column, remark string) {
 			return col, ""
 		}
 		if a, b := cells.twoSpellings(); a != "" {
-			remark = fmt.Sprintf("column %s has the values %s and %s, which count as one number; if they are versions, "+
-				"end its name in the word version", quoted(in.name), a, b)
+			remark = fmt.Sprintf("column %s has the values %s and %s, which count as one number; "+
+				"if they are versions, end its name in the word version", quoted(in.name), a, b)
 		}
 		return col, remark
 	}
@@ -79,7 +79,8 @@ func (in inference) column(cells *textCells) (_ Column, remark string) {
 func (in inference) text(cells *textCells) Column {
 	for i, flags := range cells.flags {
 		from, to := cells.bounds(i)
-		if from == to && (flags != flagQuoted || in.isSheet) || in.isLone && flags == 0 && cells.cell(i) == loneMissing {
+		isEmpty := from == to && (flags != flagQuoted || in.isSheet)
+		if isEmpty || in.isLone && flags == 0 && cells.cell(i) == loneMissing {
 			cells.flags[i] |= flagGap
 		}
 	}
@@ -148,7 +149,8 @@ func (in inference) numbers(t texts) (Column, error) {
 				return Column{}, nil
 			}
 			// Zones are called 1d, and school years 2y.
-			areLabels = areLabels && duration.Unit(strings.TrimLeft(word, "0123456789")) >= duration.Day && len(word) == 2
+			areLabels = areLabels && duration.Unit(strings.TrimLeft(word, "0123456789")) >= duration.Day &&
+				len(word) == 2
 			word, areNumbers = d.String(), false
 		}
 		_ = plain.add(word, false) // text cells take anything

@@ -202,7 +202,8 @@ func (t *jsonTable) addSplit(names, index, rows []string) error {
 	for i, row := range rows {
 		cells := elementsOf(row)
 		if len(cells) != len(names) {
-			return fmt.Errorf(`row %d of "data" has %s, but "columns" has %d`, i+1, Counted(len(cells), "value"), len(names))
+			return fmt.Errorf(`row %d of "data" has %s, but "columns" has %d`, i+1, Counted(len(cells), "value"),
+				len(names))
 		}
 		for j, cell := range cells {
 			columns[j] = append(columns[j], cell)

@@ -10,9 +10,9 @@ import (
 	"fence/fencekit/interval"
 )
 
-// Sum computes the sum of a float, int or duration column. The result has the kind of the column, and is missing if there
-// are no values. Floats are added with compensated summation, so the rounding error stays tiny for any number of rows. It
-// is an error if a sum of ints or durations overflows 64 bits. The result column is named NAME_sum.
+// Sum computes the sum of a float, int or duration column. The result has the kind of the column, and is missing if
+// there are no values. Floats are added with compensated summation, so the rounding error stays tiny for any number of
+// rows. It is an error if a sum of ints or durations overflows 64 bits. The result column is named NAME_sum.
 func Sum(column string) Summary {
 	return Summary{
 		name: column + "_sum", figure: "sum", columns: []string{column}, takes: [][]Kind{numeric}, unit: unitOf,

@@ -546,7 +546,8 @@ func TestTheIntervalOfAMeanCoversSkewedAndNormalData(t *testing.T) {
 		for i := range values {
 			sample[i], values[i] = int64(i/size), math.Exp(sigma*r.NormFloat64())
 		}
-		groups := frame.Must(frame.Must(frame.New(frame.Ints("sample", sample), frame.Floats("x", values))).GroupBy("sample"))
+		groups := frame.Must(frame.Must(frame.New(frame.Ints("sample", sample),
+			frame.Floats("x", values))).GroupBy("sample"))
 		out, truth, covered := frame.Must(groups.Summarise(frame.Mean("x").Interval())), math.Exp(sigma*sigma/2), 0.0
 		for i := range samples {
 			low, high := number(t, out, "x_mean_low", i), number(t, out, "x_mean_high", i)

@@ -319,7 +319,8 @@ func TestNamesAndMeta(t *testing.T) {
 		{frame.Mean("wait_ms"), "wait_ms_mean", frame.Meta{Unit: "ms", Meaning: "mean of wait_ms: from request to grant"}},
 		{frame.Mean("writes").Interval(), "writes_mean writes_mean_low writes_mean_high",
 			frame.Meta{Unit: "writes", Meaning: "mean of writes",
-				Method: "mean, Student's t with Willink's correction for skewness, 95 %; gamma or beta for few events"}},
+				Method: "mean, Student's t with Willink's correction for skewness, 95 %; " +
+					"gamma or beta for few events"}},
 		{frame.SD("writes"), "writes_sd", frame.Meta{Unit: "writes", Meaning: "standard deviation (n-1) of writes"}},
 		{frame.SEM("writes"), "writes_sem", frame.Meta{Unit: "writes", Meaning: "standard error of the mean of writes"}},
 		{frame.Var("writes"), "writes_var", frame.Meta{Meaning: "variance (n-1) of writes"}},

@@ -24,7 +24,8 @@ type lexicon struct {
 	wordCache
 }
 
-// A wordCache holds what follows from the words. The notebook kernel knows this type by its name, and does not store it.
+// A wordCache holds what follows from the words. The notebook kernel knows this type by its name, and does not store
+// it.
 type wordCache struct {
 	idsOnce sync.Once
 	ids     []int32 // the same number for equal words
@@ -34,8 +35,8 @@ type wordCache struct {
 	stampsErr  error
 }
 
-// intern returns n cells as texts. It stops looking up the cells of a column whose first few thousand nearly all differ,
-// as timestamps do, since that would cost much and save little.
+// intern returns n cells as texts. It stops looking up the cells of a column whose first few thousand nearly all
+// differ, as timestamps do, since that would cost much and save little.
 func intern(n int, cell func(i int) string) texts { return internCells(n, cell, true) }
 
 func internCells(n int, cell func(i int) string, mayStop bool) texts {

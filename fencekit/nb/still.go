@@ -8,9 +8,9 @@ import (
 	"fence/internal/notebook/cellserver"
 )
 
-// An output's HTML takes precedence over its PNG, even in Markdown and in JupyterLab's sanitised export, where it cannot
-// work. So a slider or a player is sent as two outputs: a script that inserts its HTML, and then its still picture.
-// Wherever the script runs, its style sheet hides the picture. Everywhere else its output is empty.
+// An output's HTML takes precedence over its PNG, even in Markdown and in JupyterLab's sanitised export, where it
+// cannot work. So a slider or a player is sent as two outputs: a script that inserts its HTML, and then its still
+// picture. Wherever the script runs, its style sheet hides the picture. Everywhere else its output is empty.
 
 const hideStill = `<style>.jp-OutputArea-child:has(.fence-live) + .jp-OutputArea-child:has(.jp-RenderedImage),
 .output_area:has(.fence-live) + .output_area:has(.output_png) { display: none }</style>`

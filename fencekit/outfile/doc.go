@@ -36,8 +36,8 @@
 // A file system renames one file at a time. If the machine or the process dies during a commit of several files, the
 // earlier files are new and the later ones old, but each is complete. So list first the file that is useless without
 // the others. The copies of the old files then stay, with names that end in .old. The next process that writes to the
-// folder removes the .part files of this machine's dead processes, except on Windows. The files of a Folder are checked together but moved
-// one by one, and those already moved stay if a later one fails.
+// folder removes the .part files of this machine's dead processes, except on Windows. The files of a Folder are checked
+// together but moved one by one, and those already moved stay if a later one fails.
 //
 // Nothing is synced to disk, so the state after a power failure depends on the file system. A replaced file loses its
 // owner, its access control lists and its other hard links. If two programs write the same file at once, the later

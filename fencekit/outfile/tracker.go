@@ -78,7 +78,8 @@ func (t *Tracker) beside(folder, path, suffix string, make func(temp string) err
 	}
 	removeLeftovers(folder)
 	for n := 0; ; n++ {
-		temp := filepath.Join(folder, fmt.Sprintf(".%s.%s-%d-%d%s", filepath.Base(path), host(), os.Getpid(), n, suffix))
+		temp := filepath.Join(folder, fmt.Sprintf(".%s.%s-%d-%d%s", filepath.Base(path), host(), os.Getpid(), n,
+			suffix))
 		err := make(temp)
 		if errors.Is(err, fs.ErrExist) {
 			continue

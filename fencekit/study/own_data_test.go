@@ -137,7 +137,8 @@ func TestFilterKeepsTheRowsThatPandasKeeps(t *testing.T) {
 		}
 	}
 	dated := readText(t, "at,n\n2026-01-05,1\n,2\n,3\n")
-	wantColumn(t, dated.Filter(func(r Record) bool { return r.Time("at").Year() >= 2000 || r.Int("n") == 3 }), "n", "1", "3")
+	wantColumn(t, dated.Filter(func(r Record) bool { return r.Time("at").Year() >= 2000 || r.Int("n") == 3 }), "n",
+		"1", "3")
 }
 
 func TestADateWithoutAZoneMeansEachRowsOwnClock(t *testing.T) {
@@ -211,7 +212,8 @@ func TestJoinMatchesTheConstantSettingsOfASweep(t *testing.T) {
 	var named Table
 	said := printedBy(t, func() { named = s.Join(two.Where("lease", "5s"), "margin") })
 	wantAll(t, "the notice", said, "abort_pct_right")
-	if got := slices.Concat(named.Floats("lease_s"), named.Floats("abort_pct_right")); fmt.Sprint(got) != "[3 3 22 27]" {
+	if got := slices.Concat(named.Floats("lease_s"),
+		named.Floats("abort_pct_right")); fmt.Sprint(got) != "[3 3 22 27]" {
 		t.Errorf("got %v in\n%v", got, named.Columns())
 	}
 	refuses(t, "no rows match", func() { s.Join(two.Where("lease", "5s")) })
@@ -278,7 +280,8 @@ func TestTextThatOnlyLooksLikeValues(t *testing.T) {
 	wantColumn(t, pods.GroupBy().Sum("cpu"), "cpu", "1751")
 	wantColumn(t, pods.Where("lease", ">90s"), "cpu", "1500m")
 	wantColumn(t, pods.Where("lease", ""), "cpu", "1m")
-	wantColumn(t, Sweep("pause=10s,exp(1s),2s", "postures=check", "trials=2").Sort("pause"), "pause", "2s", "10s", "exp(1s)")
+	wantColumn(t, Sweep("pause=10s,exp(1s),2s", "postures=check", "trials=2").Sort("pause"), "pause", "2s", "10s",
+		"exp(1s)")
 }
 
 func TestALimitStopsAtZeroOnlyIfNoCellIsNegative(t *testing.T) {

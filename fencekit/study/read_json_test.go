@@ -67,7 +67,8 @@ func TestAnotherShapeOfJSONNamesTheRightOne(t *testing.T) {
 
 func FuzzJSONShapes(f *testing.F) {
 	for _, text := range []string{`{"a": [1, "x"], "b": [[], {}]}`, `{"a": {"0": 1, "x": null}}`, `{"r": [{"a": 1}]}`,
-		`{"columns": ["a", 2], "index": [3], "data": [[NaN, "1"]]}`, `{"0": {"a": 1}, "1": {"b": "x"}}`, `{"a": [], "b": 1}`} {
+		`{"columns": ["a", 2], "index": [3], "data": [[NaN, "1"]]}`, `{"0": {"a": 1}, "1": {"b": "x"}}`,
+		`{"a": [], "b": 1}`} {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

@@ -37,7 +37,8 @@ func readRecording(path string, parameters []string) Table {
 	if r.Remark != "" {
 		say(unsaid([]string{r.Remark}))
 	}
-	return From(withFileOrigin(fencekit.PauseTable(r), r.Name, parameters), parameters...).from(filename.Expand(r.Name)...)
+	t := From(withFileOrigin(fencekit.PauseTable(r), r.Name, parameters), parameters...)
+	return t.from(filename.Expand(r.Name)...)
 }
 
 // isRegularFile reports whether a file can be read again, and has one of the endings if any are given.

@@ -44,7 +44,8 @@ func TestASlipInACommandFailsOnlyItsCell(t *testing.T) {
 	t.Parallel()
 	s := startSession(t)
 	s.run(cellCase{code: "answer := 42"})
-	for _, slip := range []string{"%cd ~no-such-user", `%cd ""`, "%cd missing", "%cd a b", "% ", "%env A", "%capture ~x.txt",
+	for _, slip := range []string{"%cd ~no-such-user", `%cd ""`, "%cd missing", "%cd a b", "% ", "%env A",
+		"%capture ~x.txt",
 		"%%writefile ~x.csv", `%%writefile ""`, "%%script", "%%script no-such-program"} {
 		s.run(cellCase{code: slip + "\n!echo ran$?\nanswer = 0", fails: true, not: "ran0"})
 	}

@@ -72,7 +72,8 @@ func TestBrowserLab(t *testing.T) {
 				}
 			}
 			if f.name == lab.name {
-				checkExport(t, filepath.Join(dir, "my study"), server+"/nbconvert/html/%s?sanitize_html=true&"+printed.RawQuery)
+				checkExport(t, filepath.Join(dir, "my study"),
+					server+"/nbconvert/html/%s?sanitize_html=true&"+printed.RawQuery)
 			}
 			checkKernelSockets(t, cmd.Process.Pid, server+"/api/kernels?"+printed.RawQuery)
 			_ = cmd.Process.Signal(os.Interrupt)

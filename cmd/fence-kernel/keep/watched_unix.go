@@ -97,7 +97,9 @@ func obstacleOf(changed, kept []Setting) (reason string) {
 	}
 	for _, s := range program.Settings { // these are stored as well
 		if v := variables[s.ID]; v != nil && v.value.IsValid() || slices.Contains(names, s.Name) {
-			maps.DeleteFunc(others, func(_ string, pointer any) bool { return reflect.ValueOf(pointer).Equal(targetOf(s)) })
+			maps.DeleteFunc(others, func(_ string, pointer any) bool {
+				return reflect.ValueOf(pointer).Equal(targetOf(s))
+			})
 		}
 	}
 	stored := len(graphs)

@@ -134,7 +134,8 @@ func (t *Reader) header() (err error) {
 func (t *Reader) findHeader() ([]Row, error) {
 	s := &t.in
 	// Comments may fill the whole window.
-	for s.more() && s.text[0] == '#' && (!s.KeepMarked || strings.HasPrefix(s.text, "# ")) && strings.Count(s.text, s.end+"#") > sampleRows {
+	for s.more() && s.text[0] == '#' && (!s.KeepMarked || strings.HasPrefix(s.text, "# ")) &&
+		strings.Count(s.text, s.end+"#") > sampleRows {
 		for n := 0; n < sampleRows && s.text[0] == '#'; n++ {
 			if err := t.comment(); err != nil {
 				return nil, err

@@ -43,8 +43,8 @@ type Options struct {
 	Exact      bool   // nothing is assumed: the first row is the header, and all others are data
 	Mark       string // a first line that begins with it goes to Reader.Marked, and sets Exact
 
-	// Kept returns a cell of an earlier row, if the caller keeps them all. The reader then adds up the columns only when
-	// it meets a row that may hold their totals.
+	// Kept returns a cell of an earlier row, if the caller keeps them all. The reader then adds up the columns only
+	// when it meets a row that may hold their totals.
 	Kept func(row, column int) string
 }
 

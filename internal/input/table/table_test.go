@@ -112,7 +112,8 @@ func TestLayouts(t *testing.T) {
 		if c.kept == "" {
 			c.kept = c.want
 		}
-		if got, _ := read(strings.NewReader(c.text), Options{KeepRows: true, KeepMarked: true, KeepBlanks: true}); got != c.kept {
+		if got, _ := read(strings.NewReader(c.text),
+			Options{KeepRows: true, KeepMarked: true, KeepBlanks: true}); got != c.kept {
 			t.Errorf("%.80q, rows kept: got %.80s, want %s", c.text, got, c.kept)
 		}
 	}

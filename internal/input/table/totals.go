@@ -98,7 +98,8 @@ func (t *Reader) isTotals(row Row) bool {
 		return true
 	case label == meanLabel && t.hasStatistics: // it is one more of them
 		return false
-	case t.columns[at].onlyFigures() && !t.in.KeepRows && (label != otherLabel || !t.in.KeepMarked || t.startsWithTimes()):
+	case t.columns[at].onlyFigures() && !t.in.KeepRows &&
+		(label != otherLabel || !t.in.KeepMarked || t.startsWithTimes()):
 		return true // but in a table of results, max may be a setting
 	case t.addsUp(row, label) && (t.rows > 1 || strings.TrimSpace(t.in.text) == ""): // the second row may equal the first by chance
 		return true

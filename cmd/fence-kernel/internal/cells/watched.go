@@ -172,7 +172,8 @@ func isStateless(t types.Type) bool {
 
 // hasHiddenState reports whether a call may change a value, through a reference or a method with a pointer receiver.
 func hasHiddenState(t types.Type) bool {
-	return !isIsolated(t) || !isStateless(t) && types.NewMethodSet(types.NewPointer(t)).Len() != types.NewMethodSet(t).Len()
+	return !isIsolated(t) || !isStateless(t) &&
+		types.NewMethodSet(types.NewPointer(t)).Len() != types.NewMethodSet(t).Len()
 }
 
 // isIsolated reports whether the original of a value cannot be changed through a copy.

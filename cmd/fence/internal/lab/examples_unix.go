@@ -88,7 +88,8 @@ func digestLine(name string, content []byte) string {
 				source = fmt.Sprint(lines...)
 			}
 			if source != "" {
-				content = fmt.Appendf(content, "%q %q %q%s\n", c.Type, c.Metadata.Tags, source, c.Metadata.Slideshow.Type)
+				content = fmt.Appendf(content, "%q %q %q%s\n", c.Type, c.Metadata.Tags, source,
+					c.Metadata.Slideshow.Type)
 			}
 		}
 	}

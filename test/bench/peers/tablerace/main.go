@@ -115,7 +115,9 @@ func steps() []step {
 		{"where-number", func() { t.Where("load", "<50%") }},
 		{"where-date", func() { t.Where("date", ">=2026-06-01") }},
 		{"filter", func() { t.Filter(func(r study.Record) bool { return r.Duration("wait") > r.Duration("lease") }) }},
-		{"filter-date", func() { t.Filter(func(r study.Record) bool { return r.Time("date").Weekday() == time.Monday }) }},
+		{"filter-date", func() {
+			t.Filter(func(r study.Record) bool { return r.Time("date").Weekday() == time.Monday })
+		}},
 		{"join", func() { t.Join(racks, "host") }},
 		{"rows", func() {
 			for _, r := range t.Rows() {
