@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/trace"
+	"fence/internal/signature"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 	"fence/plots/internal/scene"
@@ -41,8 +42,9 @@ func (l *Lanes) Pages(height vg.Length) ([]*Figure, error) {
 		if err != nil {
 			return nil, err
 		}
-		f.Theme = Theme(l.renderer().Theme)
+		f.Theme, f.page = Theme(l.renderer().Theme), signature.Page(0)
 		if len(chunks) > 1 {
+			f.page = signature.Page(i + 1)
 			f.Title = strings.TrimSpace(fmt.Sprintf("%s (%d of %d)", f.Title, i+1, len(chunks)))
 		}
 		pages = append(pages, f)

@@ -1,7 +1,7 @@
 // Package signature writes and finds the marks by which Fence recognises its own output: the marker that ends a report,
-// and the program's name and version in a caption. Files that users keep have these marks, so their form must not
-// change. Any sentence around them may. A report has the marker only if it is about logs or recordings, and was written
-// with -o.
+// the page of a lane chart, and the program's name and version in a caption. Files that users keep have these marks, so
+// their form must not change. Any sentence around them may. A report has the marker only if it is about logs or
+// recordings, and was written with -o.
 package signature
 
 import (
@@ -38,6 +38,9 @@ func FindMarker(tail []byte, size int64) (found, intact bool) {
 	length, err := strconv.ParseInt(string(tail[last[2]:last[3]]), 10, 64)
 	return true, err == nil && last[1] == len(tail) && length == size-int64(len(tail)-last[0])
 }
+
+// Page returns the mark in the metadata of the nth page of a lane chart, from 1. A chart of one page has n = 0.
+func Page(n int) string { return fmt.Sprintf("[fence-lanes %d]", n) }
 
 // version matches the name and version of any release.
 const version = `fence\s+(?:% )?\d+\.\d+\.\d+`

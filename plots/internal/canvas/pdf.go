@@ -80,12 +80,12 @@ func (e *PDF) addResources(file *pdfFile) (string, error) {
 	return b.String() + ">>", nil
 }
 
-// pdfInfo returns the entries of the document information dictionary (14.3.3). Metadata without a standard key goes
+// pdfInfo returns the entries of the document information dictionary (14.3.3). Metadata without a key of its own goes
 // into the keywords, which every viewer shows.
 func pdfInfo(m Metadata) string {
 	var b strings.Builder
 	b.WriteString("/Producer (fence, gonum/plot)\n")
-	standard := map[string]string{"Title": "Title", "Description": "Subject", "Software": "Creator"}
+	standard := map[string]string{"Title": "Title", "Description": "Subject", "Software": "Creator", "Part": "Part"}
 	var keywords []string
 	for _, e := range m {
 		if name := standard[e.Key]; name != "" {

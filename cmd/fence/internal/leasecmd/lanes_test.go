@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"image/png"
 	"maps"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -206,5 +207,35 @@ func TestLanesOfAWindowCountTheWholeRun(t *testing.T) {
 	}
 	if got := shell.Columns(&strings.Builder{}, render.DefaultColumns); got != 100 {
 		t.Errorf("columns where standard output is no terminal: got %d, want 100", got)
+	}
+}
+
+func TestLanesRemoveTheirOlderPages(t *testing.T) {
+	for _, format := range []string{"svg", "pdf", "png", "eps"} {
+		t.Run(format, func(t *testing.T) {
+			if format != "svg" {
+				testenv.Slow(t)
+			}
+			t.Chdir(t.TempDir())
+			draw := func(clients, name string, want ...string) {
+				t.Helper()
+				Fence("lanes", "--clients", clients, "--horizon", "1m", "--labels", "all", "-o", name+"."+format)
+				var files []string
+				for _, name := range want {
+					files = append(files, name+"."+format, name+"."+format+".txt")
+				}
+				if got := FileNames(t); !slices.Equal(got, files) {
+					t.Fatalf("%s clients: got %v, want %v", clients, got, files)
+				}
+			}
+			draw("2", "l-7", "l-7") // it has the name of a page, but is none
+			draw("2", "l", "l-7", "l")
+			draw("40", "l", "l-1", "l-2", "l-3", "l-7")
+			draw("25", "l", "l-1", "l-2", "l-7")
+			if err := os.WriteFile("l-2."+format, []byte("the user's own"), 0o666); err != nil {
+				t.Fatal(err)
+			}
+			draw("2", "l", "l-2", "l-7", "l")
+		})
 	}
 }
