@@ -107,7 +107,9 @@ func (e estimate) inBrackets(n notation, least int) string {
 		e.value = 0
 	}
 	power := ""
-	if scaled, common := e.scaled(n); !scaled.hasSmall() { // otherwise each number has a power of its own
+	scaled, common := e.scaled(n)
+	hasLeadingZeros := common != "" && e.value != 0 && math.Abs(scaled.value) < 0.01
+	if !scaled.hasSmall() && !hasLeadingZeros { // otherwise each number has a power of its own
 		e, power, n = scaled, common, decimal
 	}
 	supported := max(least, rowinfo.Decimals(e.low, e.high))
