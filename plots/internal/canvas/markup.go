@@ -16,6 +16,9 @@ const joiner = '\u2060'
 // Literal escapes text from the user's data, such as the name of an actor, so that it is drawn on one line and without
 // markup.
 func Literal(s string) string {
+	if !strings.ContainsFunc(s, func(r rune) bool { return r < ' ' || r >= '{' }) { // a log has thousands of such texts
+		return s
+	}
 	return joined.Replace(Clean(lineBreaks.Replace(s)))
 }
 

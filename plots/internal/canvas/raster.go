@@ -114,16 +114,13 @@ func blend(pixel []byte, c color.NRGBA, alpha uint32) {
 	pixel[2] = uint8((uint32(pixel[2])*rest + uint32(c.B)*alpha + 127) / 255)
 }
 
-// Sprite is the coverage mask of a marker.
-type Sprite struct {
-	size  int // in pixels, even
-	alpha []uint8
-}
+// Sprite is the coverage mask of a marker or a letter, without its empty border. Its origin is the point at which it is
+// stamped.
+type Sprite struct{ image.Alpha }
 
 // Sprite renders a marker once, for use with Stamp.
 func (r *Raster) Sprite(s Shape, radius, width vg.Length) *Sprite {
-	return r.spriteOf(1.25*radius+width/2, func(c vg.Canvas,
-		middle vg.Point) {
+	return r.spriteOf(2*radius+width, func(c vg.Canvas, middle vg.Point) {
 		DrawShape(s, c, middle, radius, width, color.White)
 	})
 }
@@ -146,30 +143,31 @@ func (r *Raster) spriteOf(reach vg.Length, paint func(c vg.Canvas, middle vg.Poi
 	side := vg.Length(2*half) * vg.Inch / vg.Length(r.dpi)
 	c := vgimg.NewWith(vgimg.UseWH(side, side), vgimg.UseDPI(r.dpi), vgimg.UseBackgroundColor(color.Black))
 	paint(&stableCanvas{Canvas: c, offset: nudge}, vg.Point{X: side / 2, Y: side / 2})
-	m := c.Image()
-	out := &Sprite{size: 2 * half, alpha: make([]uint8, 4*half*half)}
-	for i := range out.alpha {
-		grey, _, _, _ := m.At(i%out.size, i/out.size).RGBA()
-		out.alpha[i] = uint8(grey >> 8)
+	m, mask := c.Image().(*image.RGBA), image.NewAlpha(image.Rect(-half, -half, half, half))
+	var ink image.Rectangle
+	for i := range mask.Pix {
+		if mask.Pix[i] = m.Pix[4*i]; mask.Pix[i] > 0 {
+			x, y := i%mask.Stride-half, i/mask.Stride-half
+			ink = ink.Union(image.Rect(x, y, x+1, y+1))
+		}
 	}
-	return out
+	return &Sprite{*mask.SubImage(ink).(*image.Alpha)}
 }
 
 // Stamp draws a sprite at the nearest pixel.
 func (r *Raster) Stamp(s *Sprite, at vg.Point, c color.NRGBA) {
-	width, height := r.m.Rect.Dx(), r.m.Rect.Dy()
-	left := int(math.Round(r.dots(at.X)+nudge)) - s.size/2
-	top := int(math.Round(float64(height)-r.dots(at.Y)+nudge)) - s.size/2
-	for y := max(0, -top); y < min(s.size, height-top); y++ {
-		row := r.m.Pix[(top+y)*r.m.Stride:]
-		for x := max(0, -left); x < min(s.size, width-left); x++ {
-			switch alpha := s.alpha[y*s.size+x]; alpha {
+	origin := image.Pt(int(math.Round(r.dots(at.X)+nudge)), int(math.Round(float64(r.m.Rect.Dy())-r.dots(at.Y)+nudge)))
+	area := s.Rect.Add(origin).Intersect(r.m.Rect)
+	for y := area.Min.Y; y < area.Max.Y; y++ {
+		row := r.m.Pix[r.m.PixOffset(area.Min.X, y):]
+		for x, alpha := range s.Pix[s.PixOffset(area.Min.X-origin.X, y-origin.Y):][:area.Dx()] {
+			switch alpha {
 			case 0:
 			case 255:
-				pixel := row[4*(left+x):]
+				pixel := row[4*x:][:3]
 				pixel[0], pixel[1], pixel[2] = c.R, c.G, c.B
 			default:
-				blend(row[4*(left+x):], c, uint32(alpha))
+				blend(row[4*x:], c, uint32(alpha))
 			}
 		}
 	}
@@ -182,21 +180,28 @@ var letterSprites sync.Map
 type placedLetter struct {
 	outline   *glyphOutline
 	dpi, x, y int
+	turned    bool // it reads upwards
 }
 
 // letters stamps letters at the nearest quarter of a pixel. Filling their outlines takes a third of a picture's time.
-func (r *Raster) letters(letters []letter, from vg.Point, col color.NRGBA) {
+func (r *Raster) letters(letters []letter, from vg.Point, turned bool, col color.NRGBA) {
 	quarter := vg.Inch / vg.Length(4*r.dpi)
 	for _, l := range letters {
+		if turned {
+			l.at = vg.Point{X: -l.at.Y, Y: l.at.X}
+		}
 		x := int(math.Round(float64((from.X+l.at.X)/quarter) + nudge))
 		y := int(math.Round(float64((from.Y+l.at.Y)/quarter) + nudge))
-		key := placedLetter{l.glyphOutline, r.dpi, x & 3, y & 3}
+		key := placedLetter{l.glyphOutline, r.dpi, x & 3, y & 3, turned}
 		s, ok := letterSprites.Load(key)
 		if !ok {
 			reach := max(-l.ink.Min.X, -l.ink.Min.Y, l.ink.Max.X, l.ink.Max.Y)
 			s, _ = letterSprites.LoadOrStore(key, r.spriteOf(reach, func(c vg.Canvas, middle vg.Point) {
 				c.SetColor(color.White)
 				c.Translate(middle.Add(vg.Point{X: vg.Length(key.x) * quarter, Y: vg.Length(key.y) * quarter}))
+				if turned {
+					c.Rotate(math.Pi / 2)
+				}
 				c.Fill(l.path)
 			}))
 		}

@@ -185,3 +185,20 @@ func TestABrokenStampIsNoticed(t *testing.T) {
 		t.Errorf("a mark that is a pixel off differs by %d of 255", most)
 	}
 }
+
+func TestStampedTextIsTheFilledText(t *testing.T) {
+	for _, rotation := range []float64{0, math.Pi / 2} {
+		slow, _ := blank()
+		fast, r := blank()
+		empty, _ := blank()
+		style := new(Renderer).TextStyle(9, RGB(0))
+		style.Rotation = rotation
+		at := vg.Point{X: 20.3, Y: 8.1}
+		Typesetter{}.Draw(&stableCanvas{Canvas: slow}, "Wg (10^{−3})", style, at)
+		Typesetter{stamps: r}.Draw(&stableCanvas{Canvas: fast}, "Wg (10^{−3})", style, at)
+		want, got, off := ink(empty, slow), ink(empty, fast), ink(slow, fast)
+		if math.Abs(got-want) > 0.02*want || off == 0 || off > 0.15*want {
+			t.Errorf("rotation %v: ink %v, want %v; %v lies elsewhere", rotation, got, want, off)
+		}
+	}
+}

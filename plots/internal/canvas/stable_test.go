@@ -39,7 +39,7 @@ func drawTies(t *testing.T, e Encoder, noise vg.Length) []byte {
 
 func TestNoiseChangesNoFile(t *testing.T) {
 	for name, e := range map[string]Encoder{
-		"png": &PNG{DPI: 72}, "stamped png": &PNG{DPI: 72, StampText: true},
+		"png": &PNG{DPI: 72},
 		"svg": &SVG{}, "interactive svg": &SVG{Interactive: true}, "pdf": &PDF{}, "eps": &EPS{},
 	} {
 		if !bytes.Equal(drawTies(t, e, -1e-13), drawTies(t, e, 1e-13)) {

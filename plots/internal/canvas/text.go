@@ -2,6 +2,7 @@ package canvas
 
 import (
 	"image/color"
+	"math"
 	"strings"
 
 	"gonum.org/v1/plot/font"
@@ -46,7 +47,7 @@ type Typesetter struct {
 	Boxes *[]TextBox
 
 	writer textWriter // if not nil, text is written as text instead of being filled as outlines
-	stamps *Raster    // if not nil, horizontal text is stamped from cached bitmaps
+	stamps *Raster    // if not nil, horizontal and vertical text is stamped from cached bitmaps
 }
 
 // A textWriter is an encoder whose format stores real text.
@@ -99,8 +100,14 @@ func (h Typesetter) Draw(c vg.Canvas, txt string, sty text.Style, pt vg.Point) {
 		c.Rotate(sty.Rotation)
 	}
 	ink, set := EmptyBounds(), func(letters []letter) { fill(c, letters) }
-	if col, ok := sty.Color.(color.NRGBA); ok && col.A == 0xff && h.stamps != nil && sty.Rotation == 0 {
-		set = func(letters []letter) { h.stamps.letters(letters, pt, col) }
+	if area, ok := c.(*draw.Canvas); ok { // as gonum's axes pass it
+		c = area.Canvas
+	}
+	_, isImage := Innermost(draw.Canvas{Canvas: c}).(*stableCanvas)
+	col, _ := sty.Color.(color.NRGBA)
+	turned := sty.Rotation == math.Pi/2
+	if col.A == 0xff && isImage && h.stamps != nil && (turned || sty.Rotation == 0) {
+		set = func(letters []letter) { h.stamps.letters(letters, pt, turned, col) }
 	}
 	lines, leading := h.Lines(txt), h.Extents(sty.Font).Height
 	for i, line := range lines {
