@@ -2,10 +2,13 @@ package plots_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/lease"
 	"fence/plots"
 	"fence/test/bench/lanelogs"
 )
@@ -33,5 +36,19 @@ func TestLanesThatWereDrawnFollowANewTheme(t *testing.T) {
 	used.Theme, fresh.Theme = plots.Dark(), plots.Dark()
 	if !slices.Equal(bytesOf(t, used, "svg"), bytesOf(t, fresh, "svg")) {
 		t.Error("something of the first drawing is in the second")
+	}
+}
+
+func TestLanesShowClockStepsOnlyIfClientsReadThatClock(t *testing.T) {
+	for _, clock := range []string{"wall", "monotonic"} {
+		e := fencekit.New()
+		if err := e.Set("clock", clock); err != nil {
+			t.Fatal(err)
+		}
+		lanes := frame.Must(plots.NewLanes(frame.Must(lease.Log(e.Runner().Schedule(3), lease.Check))))
+		texts := strings.Join(textsOf(t, frame.Must(lanes.Figure())), "\n")
+		if got := strings.Contains(texts, "−"); got != (clock == "wall") {
+			t.Errorf("%s clock: a step back is labelled: %v", clock, got)
+		}
 	}
 }

@@ -46,7 +46,11 @@ func Digits(estimates []Estimate, least int) func(float64) int {
 		for ambiguous[roundingOf(x, digits)] {
 			digits++
 		}
-		return max(digits, rowinfo.NinesDigits(x))
+		nines := rowinfo.NinesDigits(x)
+		if nines <= digits || slices.ContainsFunc(estimates, func(e Estimate) bool { return e.Value > math.Ceil(x) }) {
+			return digits // beside 153, 99.88 is no availability
+		}
+		return nines
 	}
 }
 

@@ -17,12 +17,13 @@ import (
 // closeUpLeases is the largest number of leases in a close-up.
 const closeUpLeases = 5
 
-// trialParams holds the parameters of the lease model that a close-up needs. The log of a real system lacks them.
+// trialParams holds the parameters of the lease model that a chart needs. The log of a real system lacks them.
 type trialParams struct{ Sources, Clock string }
 
-// isCloseUp reports whether the window is drawn as a close-up, and reads the parameters if so.
+// isCloseUp reports whether the window is drawn as a close-up. It also reads the parameters.
 func (b *leaseBuilder) isCloseUp() bool {
 	h, story := b.w.log.Header, b.whole.Story()
+	isSimulated := json.Unmarshal(h.Params, &b.trial) == nil && b.trial.Sources != ""
 	if h.Posture == "" || b.o.labels == AllLabels || b.o.values != nil || b.o.byOrder || len(story.Locks) != 1 {
 		return false
 	}
@@ -31,7 +32,7 @@ func (b *leaseBuilder) isCloseUp() bool {
 	if n == 0 || n > closeUpLeases || writes > mostWrites { // only the full chart draws a sample of the writes
 		return false
 	}
-	return json.Unmarshal(h.Params, &b.trial) == nil && b.trial.Sources != ""
+	return isSimulated
 }
 
 // IsCloseUp reports whether the chart is a close-up.

@@ -16,6 +16,8 @@ type write struct {
 	arrow
 	size float64 // of the mark, at which the arrow stops
 	rank int     // where arrows are too dense, those of a lower rank are left out first
+	// isLate is set in a close-up, where an arrow has its client's colour. In grey, that may be the palest.
+	isLate bool
 }
 
 // writePitch and guidePitch are the minimum mean distances between arrows and between guides. Closer together, they
@@ -31,6 +33,9 @@ func (d *sceneDrawer) drawWrites() {
 	scale := max(0.6, min(1, d.c.Size().X/(vg.Length(len(writes))*4*writePitch)))
 	arrows := sliceutil.Map(writes, func(w write) arrow {
 		w.stop = d.radius(w.size, w.toLane) + d.p.Thin
+		if w.isLate && d.p.Grey {
+			w.style.Color = d.p.Ink
+		}
 		return w.arrow
 	})
 	q := d.arrowDrawer(d.end + d.p.Mark) // a write may arrive at the edge, and needs its whole head
