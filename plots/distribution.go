@@ -198,7 +198,18 @@ func sizes(groups []valueGroup, f frame.Frame) string {
 	return verb(len(counts), "The series has ", "Each series has ") + frame.Counted(most, "value")
 }
 
-// allOf returns the values of all groups.
-func allOf(groups []valueGroup) []float64 {
-	return slices.Concat(sliceutil.Map(groups, func(g valueGroup) []float64 { return g.sorted })...)
+// allSorted returns the values of all groups in rising order. Merging them is faster than sorting again.
+func allSorted(groups []valueGroup) []float64 {
+	if len(groups) == 1 {
+		return groups[0].sorted
+	}
+	a, b := allSorted(groups[:len(groups)/2]), allSorted(groups[len(groups)/2:])
+	all := make([]float64, 0, len(a)+len(b))
+	for len(a) > 0 && len(b) > 0 {
+		if b[0] < a[0] {
+			a, b = b, a
+		}
+		all, a = append(all, a[0]), a[1:]
+	}
+	return append(append(all, a...), b...)
 }

@@ -20,6 +20,9 @@ func TestAQuantileRangeIsWhatTheMissingValuesAllow(t *testing.T) {
 				filled := func(with float64) float64 {
 					all := append(slices.Repeat([]float64{with}, missing), known[:n]...)
 					slices.Sort(all)
+					if percent == 50 { // the mean of the middle values
+						return (all[(len(all)-1)/2] + all[len(all)/2]) / 2
+					}
 					return all[(percent*len(all)+99)/100-1]
 				}
 				agrees := func(got, want float64) bool { return got == want || math.IsNaN(got) && math.IsInf(want, 0) }

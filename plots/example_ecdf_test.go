@@ -24,5 +24,5 @@ func ExampleECDF() {
 	}
 	fmt.Println(figure.Alt)
 	// Output:
-	// The chart shows the distribution of “both held [s] in a trial”. The 95 % confidence bands come from the Dvoretzky–Kiefer–Wolfowitz inequality. The series “lease 3s” has 150 values, from 3.43 to 54.3. Its median is 25.7. Its p99 is 49.6. The series “lease 10s” has 150 values, from 0 to 35.1. Its median is 11.1. Its p99 is 31.4.
+	// The chart shows the distribution of “both held [s] in a trial”. The 95 % confidence bands come from the Dvoretzky–Kiefer–Wolfowitz inequality. The series “lease 3s” has 150 values, from 3.43 to 54.3. Its median is 25.8. Its p99 is 49.6. The series “lease 10s” has 150 values, from 0 to 35.1. Its median is 11.2. Its p99 is 31.4.
 }

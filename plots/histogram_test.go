@@ -125,7 +125,7 @@ func TestBinsBeginAtDecimals(t *testing.T) {
 func TestRulesOfBins(t *testing.T) {
 	many, wide := make([]float64, 1000), make([]int64, 1000)
 	for i := range many {
-		many[i], wide[i] = float64(i), int64(i)
+		many[i], wide[i] = float64(i)+0.25, int64(i)
 	}
 	for _, c := range []struct {
 		name string
@@ -138,8 +138,8 @@ func TestRulesOfBins(t *testing.T) {
 		{"integers", frame.Must(frame.New(frame.Ints("x", []int64{3, 5, 5}))),
 			"has 3 bins from 2.5 to 5.5. It uses one bin for each whole number"},
 		{"wide integers", frame.Must(frame.New(frame.Ints("x", wide))), "bins of 100 whole numbers"},
-		{"equal", floats(4, 4, 4), "one bin, since all values are equal"},
-		{"no middle half", floats(1, 1, 1, 1, 1, 1, 1, 9), "from Sturges"},
+		{"equal", floats(4.5, 4.5, 4.5), "one bin, since all values are equal"},
+		{"no middle half", floats(1, 1, 1, 1, 1, 1, 1, 9.5), "from Sturges"},
 		{"capped", floats(append(many[:100:100], 1e6)...),
 			"bins of 20,000, rounded up from the Freedman–Diaconis rule"},
 		{"durations", frame.Must(frame.New(frame.Durations("x", []time.Duration{time.Second, 3 * time.Second}))),

@@ -196,7 +196,7 @@ func TestFiguresSayWhatWasNotMeasured(t *testing.T) {
 			[]string{"45 of 60 runs unfinished at medium"}},
 		{limitCurve, []string{"upper limit only", "10^{−18}"}, []string{"Bands and whiskers"}},
 		{unfinishedCDF, []string{"2 of 4 runs unfinished", "none: no values"},
-			[]string{"median is at most 8", "that curve is a lower bound",
+			[]string{"median is unknown", "that curve is a lower bound",
 				"No curve is drawn for “none” (2 of 2"}},
 		{emptyPanel, []string{"undefined: 0 of 0"}, []string{"Undefined: 0 of 0 in 2 of 4 cells"}},
 		{costsWithGaps, []string{"no value", "some runs do not end", "none seen: upper limit"},

@@ -147,7 +147,7 @@ func TestTipsSayWhatWasNotMeasured(t *testing.T) {
 		"1,1,a,1.101e-8,1e-8,2e-8,9,3\n2,1,a,,,4e-8,9,0\n3,1,a,,,,9,9\n", "x", "k", "s")
 	for _, f := range []Figure{table.Plot("x", "y"), table.Bars("x", "y").LogY(), table.Heatmap("x", "k", "y")} {
 		tips := tipTexts(f.Slider("s").At("a"))
-		for i, want := range []string{"2e−08\n3 of 9 runs unfinished", "Y: at most 4e−08", "Y: all runs unfinished"} {
+		for i, want := range []string{"2e−08\n3 of 9 runs unfinished", "y: at most 4e−08", "y: all runs unfinished"} {
 			if len(tips) != 3 || !strings.HasSuffix(tips[i], want) {
 				t.Fatalf("%s: got tips %q, want number %d to end in %q", f.kind, tips, i, want)
 			}

@@ -20,9 +20,10 @@ import (
 // name such as timestamp or unix_ms, unless Along, LogX or Over needs their numbers.
 // A sweep with rows=100ms gives [Figure.Steps].
 //
-// A line breaks at a row without a value, and a mark above the data says why, such as "not reached" in a result of
-// [Table.Least]. The baseline of a difference is drawn as 0. A ring marks a mean that leaves out runs or trials. For
-// rows without events, see [Figure.LogY]. Outside a sweep, a line also breaks at a gap in regular samples.
+// A line breaks at a row without a value. In a sweep, a mark above the data says why, such as "not reached" in a result
+// of [Table.Least]. In your own data, the caption counts such rows, and a line also breaks at a gap in regular samples.
+// The baseline of a difference is drawn as 0. A ring marks a mean that leaves out runs or trials. For rows without
+// events, see [Figure.LogY].
 //
 // If the table declares no numeric parameter, the points are joined from left to right, unless x turns back from row to
 // row while an earlier column keeps rising. Then Plot follows that column, says so in the caption, and warns on saving.

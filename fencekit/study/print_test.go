@@ -12,9 +12,11 @@ import (
 	"testing"
 	"time"
 
+	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/nb"
 	"fence/fencekit/trace"
+	"fence/internal/evidence"
 	"fence/internal/notebook/slider"
 	"fence/internal/sliceutil"
 	"fence/plots"
@@ -64,6 +66,7 @@ func TestAFlawIsNamedOnceAndNotInTheCaption(t *testing.T) {
 func TestLinesAreNamedOnceAlthoughAPanelHasAGap(t *testing.T) {
 	whole := systemsTable(3, func(s, x int) float64 { return float64(s + x) })
 	gap := systemsTable(3, func(s, x int) float64 { return math.Sqrt(float64(s + x - 2)) })
+	gap.f = evidence.Add(gap.f, frame.Note{Kind: evidence.Trials, Value: 10}) // only a sweep marks its gaps
 	row := Row(whole.Plot("x", "y"), gap.Plot("x", "y")).Legend("lines")
 	if timesIn(row, "Raft") != 1 || timesIn(row, "no value") != 1 {
 		t.Errorf("got the texts %q", textsIn(row))

@@ -98,10 +98,10 @@ func TestTipsGiveTheValuesOfTheState(t *testing.T) {
 		want []string
 	}{
 		{r.Plot("load", "y"), []string{
-			"b\nLoad: 2\nY: 2.5\ninterval: 2.5 to 2.501", "b\nLoad: 3\nY: 1\ninterval: 0.5 to 1.5"}},
-		{r.Bars("load", "y").Intervals("none"), []string{"b\nLoad: 2\nY: 2.5004", "b\nLoad: 3\nY: 1"}},
+			"b\nLoad: 2\ny: 2.5\ninterval: 2.5 to 2.501", "b\nLoad: 3\ny: 1\ninterval: 0.5 to 1.5"}},
+		{r.Bars("load", "y").Intervals("none"), []string{"b\nLoad: 2\ny: 2.5004", "b\nLoad: 3\ny: 1"}},
 		{r.Heatmap("load", "store", "y"), []string{
-			"Load: 2\nStore: b\nY: 2.5\ninterval: 2.5 to 2.501", "Load: 3\nStore: b\nY: 1\ninterval: 0.5 to 1.5"}},
+			"Load: 2\nStore: b\ny: 2.5\ninterval: 2.5 to 2.501", "Load: 3\nStore: b\ny: 1\ninterval: 0.5 to 1.5"}},
 	} {
 		if got := tipTexts(c.f.Slider("n", "disk").At(1, "hdd")); !slices.Equal(got, c.want) {
 			t.Errorf("%s:\ngot  %q\nwant %q", c.f.kind, got, c.want)

@@ -85,8 +85,12 @@ func (pl *Plot) takeTurns(data draw.Canvas, group []*projected) bool {
 	if group[0].Path == nil {
 		return false
 	}
-	if n == 2 && len(top.Dashes) > 0 && !slices.Equal(top.Dashes, group[0].Line.Dashes) {
+	sameDashes := slices.Equal(top.Dashes, group[0].Line.Dashes)
+	if n == 2 && len(top.Dashes) > 0 && !sameDashes {
 		return true // the lower line shows between the dashes
+	}
+	if n == 2 && sameDashes && top.Color == group[0].Line.Color {
+		return true // a series and its overlay differ only in their markers
 	}
 	share := group[0].length / vg.Length(n)
 	turn := min(14*p.Line, max(share/2, 7*p.Line), share)
@@ -104,7 +108,9 @@ func (pl *Plot) takeTurns(data draw.Canvas, group []*projected) bool {
 // buriedPoints returns the short series without a line whose points are all hidden. A point is hidden if it lies
 // exactly under a later marker, or partly under two filled ones.
 func buriedPoints(all []*projected, radius vg.Length) (buried []*projected) {
-	isFilled := func(c *projected) bool { return c.Style.Shape != canvas.Ring && c.Style.Shape != canvas.Box }
+	isFilled := func(c *projected) bool {
+		return c.Style.Shape != canvas.Ring && c.Style.Shape != canvas.Box && !c.Style.Shape.IsHollow()
+	}
 	for i, c := range all {
 		later, filled := all[i+1:], sliceutil.Where(all[i+1:], isFilled)
 		isFree := func(at vg.Point) bool {

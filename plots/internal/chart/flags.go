@@ -85,12 +85,17 @@ func GapThumb(s canvas.Style) Thumb {
 const LimitRadius = 1.35
 
 // UpperLimits draws an open arrowhead that points down at each upper limit, or an open Shape if the flag has one. Marks
-// that would hide one another keep their heights, and are set side by side around their position.
+// that would hide one another keep their heights, and are set side by side around their position. More than
+// three alike would reach other positions, so one grey mark replaces them.
 func UpperLimits(p *canvas.Renderer, flags []Flag) Painter {
 	return func(c draw.Canvas, pl *plot.Plot) {
 		x, y := pl.Transforms(&c)
 		radius := LimitRadius * p.Mark
 		eachPile(c, pl, flags, radius, false, func(centre vg.Point, pile []Flag) {
+			differs := func(f Flag) bool { return f.Shape != pile[0].Shape }
+			if len(pile) > 3 && !slices.ContainsFunc(pile, differs) {
+				pile = []Flag{{At: pile[0].At, Color: p.Muted, Shape: pile[0].Shape, Shift: pile[0].Shift}}
+			}
 			pitch := 1.5 * radius
 			for _, f := range flags { // a pile must stay clear of its neighbours
 				if apart := max(x(f.At.X)-centre.X, centre.X-x(f.At.X)); len(pile) > 1 && apart > radius {
