@@ -109,7 +109,8 @@ func TestEmptyMeasurementsAreOnlyCounted(t *testing.T) {
 
 func TestOnlySharesKeepTheirNines(t *testing.T) {
 	for other, want := range map[float64]string{153: "99.9", 98: "99.88"} {
-		f := frame.Must(frame.New(frame.Strings("name", []string{"a", "b"}), frame.Floats("y", []float64{99.88, other})))
+		names := frame.Strings("name", []string{"a", "b"})
+		f := frame.Must(frame.New(names, frame.Floats("y", []float64{99.88, other})))
 		texts := textsOf(t, frame.Must(plots.Bars{X: "name", Y: "y"}.Figure(f)))
 		if !slices.Contains(texts, want) {
 			t.Errorf("beside %v: got %q, want %s among them", other, texts, want)
