@@ -179,7 +179,8 @@ func converted[T Value](c *textCells, parse func(string) (T, error)) (Column, bo
 	whole, from := c.all(), 0
 	for i, end := range c.ends {
 		text := whole[from:end]
-		if from = end; c.flags[i] == 0 {
+		from = end
+		if c.flags[i] == 0 {
 			text = trimBlanks(text)
 		}
 		var v T

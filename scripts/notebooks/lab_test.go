@@ -67,7 +67,8 @@ func TestBrowserLab(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if r.Body.Close(); r.StatusCode != want {
+				r.Body.Close()
+				if r.StatusCode != want {
 					t.Errorf("%s: got %d, want %d", address, r.StatusCode, want)
 				}
 			}

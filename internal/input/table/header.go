@@ -86,7 +86,8 @@ func (s *scanner) lineEnd() string {
 // header reads the names, and what is above them.
 func (t *Reader) header() (err error) {
 	s := &t.in
-	if s.skipBlank(); startsAsJSON.MatchString(s.text[:min(len(s.text), 100)]) {
+	s.skipBlank()
+	if startsAsJSON.MatchString(s.text[:min(len(s.text), 100)]) {
 		return s.fault(0, -1, "the input is JSON; save the table as CSV")
 	}
 	var sample []Row
@@ -95,7 +96,8 @@ func (t *Reader) header() (err error) {
 	} else if sample, err = t.findHeader(); err != nil {
 		return err
 	}
-	if t.Header.Line = s.line; s.Header == nil {
+	t.Header.Line = s.line
+	if s.Header == nil {
 		if !s.more() {
 			return s.failed()
 		}
@@ -192,7 +194,8 @@ func (t *Reader) findSeparator() byte {
 		t.note(Row{}, "columns are separated by blanks")
 		return ' '
 	}
-	if t.Foreign = t.Foreign || best > 0; best > 0 && width > 1 {
+	t.Foreign = t.Foreign || best > 0
+	if best > 0 && width > 1 {
 		t.note(Row{}, "columns are separated by "+separatorNames[best])
 	}
 	return separators[best]

@@ -26,7 +26,8 @@ func (t *Reader) isData(row Row) bool {
 		t.timedRows++
 	}
 	t.lacksFirstCell = t.lacksFirstCell || !row.Cells[0].filled()
-	if t.rows++; t.in.Kept == nil {
+	t.rows++
+	if t.in.Kept == nil {
 		for i, cell := range row.Cells {
 			t.count(&t.columns[i], cell)
 		}
@@ -52,11 +53,13 @@ func (t *Reader) count(c *column, cell Cell) {
 	case !cell.filled() || IsGap(cell.Text):
 		return
 	default:
-		if c.words++; !IsNumber(withoutUnit(cell.Text)) {
+		c.words++
+		if !IsNumber(withoutUnit(cell.Text)) {
 			return
 		}
 	}
-	if c.values++; !math.IsNaN(c.sum) {
+	c.values++
+	if !math.IsNaN(c.sum) {
 		x := t.value(c, cell.Text)
 		c.sum, c.part = c.sum+x, c.part+x
 	}
