@@ -7,5 +7,4 @@ import "embed"
 //
 //go:embed go.mod fencekit/*.go fencekit/*/*.go fencekit/*/*/*.go fencekit/audit/*.txt
 //go:embed internal/*/*.go internal/input/*/*.go internal/notebook/*/*.go internal/experiment/*/*.go
-//go:embed internal/evidence/*/*.go
 var Engine embed.FS

@@ -11,7 +11,7 @@ import "embed"
 //go:embed go.mod go.sum doc.go engine.go LICENSE data docs
 //go:embed fencekit/*.go fencekit/*/*.go fencekit/*/*/*.go fencekit/*/*/*/*.go fencekit/audit/*.txt fencekit/nb/*.js
 //go:embed plots/*.go plots/internal/*/*.go player/*.go player/*.css player/*.js report/*.go
-//go:embed internal/*/*.go internal/*/*/*.go internal/present/document/*.css
-//go:embed internal/present/leasereport/index.html internal/present/leasereport/index.css internal/sliderhtml/swap.js
+//go:embed report/*/*.go report/*/*.css report/leasereport/index.html
+//go:embed internal/*/*.go internal/*/*/*.go internal/sliderhtml/swap.js
 //go:embed cmd/fence-kernel/*.go cmd/fence-kernel/*/*.go cmd/fence-kernel/internal/*/*.go
 var Sources embed.FS

@@ -6,8 +6,8 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/fencekit/sweep"
 	"fence/internal/arith"
+	"fence/internal/sweep"
 )
 
 // ControlTrials is the number of trials in the published [Control] experiment.

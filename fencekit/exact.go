@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
-	"fence/internal/evidence"
 	"fence/internal/experiment/postureinfo"
 )
 

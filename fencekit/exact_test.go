@@ -6,8 +6,8 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	notes "fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
-	notes "fence/internal/evidence"
 	"fence/internal/sliceutil"
 )
 

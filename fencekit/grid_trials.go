@@ -6,8 +6,8 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/fencekit/sweep"
 	"fence/internal/sliceutil"
+	"fence/internal/sweep"
 )
 
 // maxTrialRows limits a grid with one row per trial. At this size it needs about 1 GB while it is built.

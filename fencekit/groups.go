@@ -6,8 +6,8 @@ import (
 	"errors"
 	"slices"
 
-	"fence/fencekit/sweep"
 	"fence/internal/sliceutil"
+	"fence/internal/sweep"
 )
 
 // A group is a part of an experiment that runs on its own: one combination of parameters, or several that run together.

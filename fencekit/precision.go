@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
+	"fence/fencekit/internal/recorded"
 	"fence/fencekit/lease"
-	"fence/internal/evidence"
-	"fence/internal/evidence/recorded"
 	"fence/internal/sliceutil"
 	"fence/internal/usererr"
 )

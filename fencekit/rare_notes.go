@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/internal/hits"
 	"fence/fencekit/lease"
-	"fence/internal/evidence"
 )
 
 // withHitNotes stores in each weighted estimate the sums behind it, so that the parts of a cluster run can be pooled.

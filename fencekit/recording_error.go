@@ -7,12 +7,12 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
+	"fence/fencekit/internal/recorded"
 	"fence/fencekit/lease"
-	"fence/fencekit/sweep"
-	"fence/internal/evidence"
-	"fence/internal/evidence/recorded"
 	"fence/internal/experiment/tailcaveat"
 	"fence/internal/sliceutil"
+	"fence/internal/sweep"
 )
 
 // This file makes the extra runs of package recorded for the lease model.
@@ -204,7 +204,7 @@ func withRecordedCells(f frame.Frame, rows []row, rates []*rate) frame.Frame {
 	for _, k := range damage { // a total is displayed with the limits of its mean
 		if _, err := f.Column(k.String()); err == nil {
 			f = f.WithNotes(func(i int) []frame.Note {
-				if !recorded.IsTooShort(f, k.String()+"_per_trial", i) {
+				if !evidence.HasShortRecording(f, k.String()+"_per_trial", i) {
 					return nil
 				}
 				return evidence.CaveatNotes(recorded.TooShort)

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"fence/fencekit/lease"
-	"fence/fencekit/sweep"
+	"fence/internal/sweep"
 )
 
 // A runner runs some combinations of a design together, seed by seed. For each seed it simulates every timeline once,

@@ -4,8 +4,8 @@ import (
 	"math"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
-	"fence/internal/evidence"
 )
 
 // The differences of aborts and of rates per write have no columns by default. Their limits follow from the intervals

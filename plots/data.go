@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/colname"
-	"fence/internal/evidence"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/textutil"
 	"fence/internal/usererr"

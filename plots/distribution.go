@@ -7,8 +7,8 @@ import (
 	"sort"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/interval"
-	"fence/internal/evidence"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"

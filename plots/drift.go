@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"fence/fencekit/captions"
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
-	"fence/internal/experiment/captions"
 	"fence/internal/sliceutil"
 	"fence/internal/timetext"
 	"fence/plots/internal/numfmt"

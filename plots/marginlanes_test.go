@@ -1,11 +1,9 @@
 package plots_test
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -15,9 +13,9 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit"
-	"fence/fencekit/applog"
 	"fence/fencekit/audit"
 	"fence/fencekit/lease"
+	"fence/fencekit/logfile"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -144,12 +142,8 @@ func TestMarginLanesRefuse(t *testing.T) {
 
 // On the log of an application the chart agrees with the audit's guard.
 func TestMarginLanesOfAnIncident(t *testing.T) {
-	text, err := os.ReadFile("../data/incident-checks.csv")
-	if err != nil {
-		t.Fatal(err)
-	}
-	log, err := applog.Options{Map: []string{"time=ts", "actor=worker", "event=action", "token=fence"},
-		Words: []string{"acquired=grant", "saved=applied"}}.Read(bytes.NewReader(text))
+	log, err := logfile.Options{Map: []string{"time=ts", "actor=worker", "event=action", "token=fence"},
+		Words: []string{"acquired=grant", "saved=applied"}}.Read("../data/incident-checks.csv")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/arith"
-	"fence/internal/evidence"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/chart"
 	"fence/plots/internal/numfmt"

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"fence/fencekit/captions"
 	"fence/fencekit/frame"
-	"fence/internal/experiment/captions"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )

@@ -9,8 +9,8 @@ import (
 
 	"gonum.org/v1/plot/vg"
 
+	"fence/fencekit/captions"
 	"fence/fencekit/frame"
-	"fence/internal/experiment/captions"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"fence/fencekit/captions"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/captions"
 	"fence/internal/experiment/spantree"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"

@@ -12,11 +12,11 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/digest"
 	"fence/internal/label"
-	"fence/internal/present/document"
-	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots"
+	"fence/report/document"
+	"fence/report/views"
 )
 
 // Audit reports the stories that [audit.Tell] gave for the logs of a file: what went wrong, the rows that show it, what

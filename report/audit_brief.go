@@ -8,9 +8,9 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
 	"fence/internal/digest"
-	"fence/internal/present/document"
-	"fence/internal/present/views"
 	"fence/internal/sliceutil"
+	"fence/report/document"
+	"fence/report/views"
 )
 
 // How much of a story is told briefly.

@@ -10,8 +10,8 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
-	"fence/internal/present/document"
 	"fence/internal/sliceutil"
+	"fence/report/document"
 )
 
 func stepRows(steps []audit.Step, most int, when func(time.Duration) string) document.Rows {

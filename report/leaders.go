@@ -16,11 +16,11 @@ import (
 	"fence/internal/digest"
 	"fence/internal/display"
 	"fence/internal/jsonio"
-	"fence/internal/present/document"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/internal/usererr"
 	"fence/plots"
+	"fence/report/document"
 )
 
 // Leaders reports the story that [leaders.Tell] gave for some files: the gravest change of leader with its cause, its

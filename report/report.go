@@ -22,10 +22,10 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/claims"
 	_ "fence/fencekit/families" // so that a program which reports an audit has every rule, as the command has
-	"fence/fencekit/outfile"
-	"fence/internal/present/document"
-	"fence/internal/present/leasereport"
+	"fence/internal/outfile"
 	"fence/internal/usererr"
+	"fence/report/document"
+	"fence/report/leasereport"
 )
 
 // Report is a result in words, tables and figures.

@@ -21,8 +21,8 @@ import (
 
 	"fence/cmd/fence-kernel/internal/cells"
 	"fence/cmd/fence-kernel/internal/shortcut"
-	"fence/fencekit/outfile"
 	"fence/internal/input/infile"
+	"fence/internal/outfile"
 )
 
 // unlinked are the packages of Fence whose names the runner lacks. The first three take minutes to compile, and the

@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"fence/cmd/shell"
-	"fence/fencekit/outfile"
 	"fence/fencekit/trace"
 	"fence/internal/input/infile"
+	"fence/internal/outfile"
 )
 
 // app is what a conversion runs in.

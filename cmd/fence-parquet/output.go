@@ -12,7 +12,7 @@ import (
 
 	"fence/fencekit/frame/arrowio"
 	"fence/fencekit/frame/parquetio"
-	"fence/fencekit/outfile"
+	"fence/internal/outfile"
 )
 
 // write writes the table and says so.

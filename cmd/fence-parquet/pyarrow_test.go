@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
-	"fence/internal/evidence"
+	"fence/fencekit/frame/evidence"
 )
 
 // pyarrow 24 made the samples from files that this program converted from warning.csv, with

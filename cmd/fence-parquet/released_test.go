@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
-	"fence/internal/evidence"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/lint/released"
 )
 

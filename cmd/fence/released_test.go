@@ -26,9 +26,9 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/golden"
 	"fence/internal/lint/released"
-	"fence/internal/present/views"
 	"fence/internal/signature"
 	"fence/internal/testenv"
+	"fence/report/views"
 )
 
 // The folder testdata/released lists what scripts rely on, and has files that each release wrote. go test -update only

@@ -10,8 +10,8 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
-	"fence/fencekit/applog"
 	"fence/fencekit/clocksync/ntplog"
+	"fence/fencekit/logfile"
 	"fence/fencekit/recordings"
 	"fence/fencekit/trace"
 	"fence/internal/input/timestamp"
@@ -34,13 +34,18 @@ type dateFormat struct {
 
 var dateFormats = map[string]dateFormat{
 	"timeline":    {"", "%s | a | grant", eventTimes(trace.Read)},
-	"CSV":         {"time,actor,event\n", "%q,a,grant", eventTimes(applog.Options{}.Read)},
-	"logfmt":      {"", "time=%q actor=a event=grant", eventTimes(applog.Options{}.Read)},
-	"logfmt lead": {"", "%s actor=a event=grant", eventTimes(applog.Options{}.Read)},
-	"JSON":        {"", `{"time":%q,"actor":"a","event":"grant"}`, eventTimes(applog.Options{}.Read)},
-	"JSON lead":   {"", `%s {"actor":"a","event":"grant"}`, eventTimes(applog.Options{}.Read)},
+	"CSV":         {"time,actor,event\n", "%q,a,grant", eventTimes(readApplication)},
+	"logfmt":      {"", "time=%q actor=a event=grant", eventTimes(readApplication)},
+	"logfmt lead": {"", "%s actor=a event=grant", eventTimes(readApplication)},
+	"JSON":        {"", `{"time":%q,"actor":"a","event":"grant"}`, eventTimes(readApplication)},
+	"JSON lead":   {"", `%s {"actor":"a","event":"grant"}`, eventTimes(readApplication)},
 	"pause table": {"# recorded: 90 days\nstart,pause_ms\n", "%q,250", pauseTimes},
 	"NTP log":     {"", "%s db1 chronyd[7]: System clock was stepped by 2.000000 seconds", stepTimes},
+}
+
+// readApplication reads the log of an application. With Words, no other reader is tried.
+func readApplication(r io.Reader) (*trace.Log, error) {
+	return logfile.Options{Words: []string{"grant=grant"}, Stdin: r}.ReadAll("-")
 }
 
 func eventTimes(read func(io.Reader) (*trace.Log, error)) func(*testing.T, string) (time.Time, time.Duration, error) {

@@ -15,8 +15,8 @@ import (
 	"syscall"
 	"time"
 
-	"fence/fencekit/measure"
-	"fence/fencekit/outfile"
+	"fence/internal/measure"
+	"fence/internal/outfile"
 )
 
 // Exit codes, the same as the fence command's.

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"fence/fencekit/applog"
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
+	"fence/fencekit/internal/applog"
 )
 
 // Whichever rows spell the lock differently, a rule that holds with one spelling is not said to fail with one.

@@ -11,9 +11,9 @@ import (
 
 	"fence/data"
 	"fence/fencekit/lease"
-	"fence/fencekit/sweep"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/sweep"
 	"fence/internal/usererr"
 )
 

@@ -11,9 +11,9 @@ import (
 	"strconv"
 
 	"fence/fencekit/lease"
-	"fence/fencekit/sweep"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/sweep"
 )
 
 const (

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"fence/fencekit/clock"
+	"fence/fencekit/internal/locktable"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
-	"fence/fencekit/txn/locktable"
 	"fence/fencekit/txn/workload"
 	"fence/internal/action"
 	"fence/internal/sliceutil"

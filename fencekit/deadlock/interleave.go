@@ -4,9 +4,9 @@ import (
 	"strings"
 	"time"
 
+	"fence/fencekit/internal/locktable"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
-	"fence/fencekit/txn/locktable"
 	"fence/fencekit/txn/workload"
 	"fence/internal/usererr"
 )

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"fence/fencekit/audit"
+	"fence/fencekit/internal/locktable"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
-	"fence/fencekit/txn/locktable"
 	"fence/internal/input/textfile"
 )
 

@@ -3,9 +3,9 @@ package deadlock
 import (
 	"slices"
 
+	"fence/fencekit/internal/locktable"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
-	"fence/fencekit/txn/locktable"
 	"fence/internal/sliceutil"
 )
 

@@ -11,10 +11,10 @@ import (
 	"slices"
 	"strings"
 
-	"fence/fencekit/outfile"
 	"fence/internal/input/infile"
 	"fence/internal/input/textfile"
 	"fence/internal/jsonio"
+	"fence/internal/outfile"
 	"fence/internal/usererr"
 )
 

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/locks"
 	"fence/fencekit/protocol"
-	"fence/internal/evidence"
 	"fence/internal/testenv"
 )
 

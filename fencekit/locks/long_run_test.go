@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/protocol"
-	"fence/internal/evidence"
 	"fence/internal/testenv"
 )
 

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"fence/fencekit/applog"
 	"fence/fencekit/audit"
+	"fence/fencekit/internal/applog"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
 )

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/protocol"
 	"fence/fencekit/renewal"
 	"fence/fencekit/trace"
-	"fence/internal/evidence"
 	"fence/internal/sliceutil"
 )
 

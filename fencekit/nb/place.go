@@ -10,9 +10,9 @@ import (
 	"github.com/janpfeifer/gonb/gonbui"
 	"github.com/janpfeifer/gonb/gonbui/protocol"
 
-	"fence/fencekit/outfile"
 	"fence/internal/display"
 	"fence/internal/notebook/cellhooks"
+	"fence/internal/outfile"
 	"fence/internal/sliderhtml"
 )
 

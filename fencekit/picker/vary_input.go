@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"fence/fencekit/nb"
-	"fence/internal/experiment/sweepspec"
+	"fence/fencekit/sweepspec"
 	"fence/internal/input/duration"
 	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"

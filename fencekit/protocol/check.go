@@ -9,8 +9,8 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/sim"
-	"fence/fencekit/sweep"
 	"fence/fencekit/trace"
+	"fence/internal/sweep"
 )
 
 // Check tests that a family behaves as it is declared, and returns all discrepancies. Every family should pass it. It

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/internal/leadership"
-	"fence/internal/evidence"
 	"fence/internal/sliceutil"
 )
 

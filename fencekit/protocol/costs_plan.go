@@ -12,9 +12,9 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/internal/userparams"
-	"fence/fencekit/sweep"
 	"fence/internal/expr"
 	"fence/internal/sliceutil"
+	"fence/internal/sweep"
 	"fence/internal/textutil"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/internal/means"
-	"fence/internal/evidence"
 )
 
 // withPoolingNotes adds what package study needs to pool the table with those of other seeds: the sums behind each

@@ -9,8 +9,8 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
+	"fence/fencekit/internal/recorded"
 	"fence/fencekit/recordings"
-	"fence/internal/evidence/recorded"
 	"fence/internal/input/duration"
 	"fence/internal/sliceutil"
 )

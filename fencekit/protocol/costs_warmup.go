@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"fence/fencekit/audit"
-	"fence/fencekit/sweep"
 	"fence/internal/arith"
+	"fence/internal/sweep"
 	"fence/internal/timetext"
 )
 

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	notes "fence/fencekit/frame/evidence"
 	"fence/fencekit/interval"
 	"fence/internal/colname"
-	notes "fence/internal/evidence"
 	"fence/internal/lockspec"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"fence/internal/experiment/sweepspec"
+	"fence/fencekit/sweepspec"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )

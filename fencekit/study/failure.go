@@ -12,7 +12,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/internal/userparams"
 	"fence/fencekit/nb"
-	"fence/fencekit/sweep"
+	"fence/internal/sweep"
 )
 
 // A userError is a panic in one of the user's functions, or a result of it that cannot be used.

@@ -9,11 +9,11 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/locks"
 	"fence/fencekit/mutex"
 	"fence/fencekit/ordering"
 	"fence/fencekit/protocol"
-	"fence/internal/evidence"
 	"fence/internal/experiment/rareresult"
 	"fence/internal/sliceutil"
 	"fence/internal/testenv"

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"fence/fencekit/frame"
-	"fence/internal/evidence"
-	"fence/internal/evidence/recorded"
+	"fence/fencekit/frame/evidence"
+	"fence/fencekit/internal/recorded"
 	"fence/internal/sliceutil"
 )
 

@@ -10,7 +10,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
-	"fence/internal/experiment/sweepspec"
+	"fence/fencekit/sweepspec"
 	"fence/internal/notebook/cellhooks"
 	"fence/internal/notebook/slider"
 )

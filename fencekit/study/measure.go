@@ -5,10 +5,10 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
+	"fence/fencekit/internal/recorded"
 	"fence/fencekit/nb"
 	"fence/internal/colname"
-	"fence/internal/evidence"
-	"fence/internal/evidence/recorded"
 )
 
 // The functions in this file classify columns by their roles, which survive every operation and file.

@@ -10,8 +10,8 @@ import (
 	"gonum.org/v1/plot"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/sweepspec"
 	"fence/internal/experiment/rowinfo"
-	"fence/internal/experiment/sweepspec"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots"

@@ -12,7 +12,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/protocol"
-	"fence/internal/experiment/sweepspec"
+	"fence/fencekit/sweepspec"
 	"fence/internal/testenv"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
-	"fence/internal/evidence"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/experiment/tailcaveat"
 )
 

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/nb"
 	"fence/fencekit/protocol"
 	"fence/fencekit/trace"
-	"fence/internal/evidence"
 	"fence/internal/experiment/provenance"
 	"fence/internal/input/infile"
 	"fence/internal/input/jsonobject"

@@ -7,10 +7,10 @@ import (
 
 	"fence/fencekit/clocksync"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/nb"
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
-	"fence/internal/evidence"
 )
 
 func TestPlusMinusJoinsAMeanAndItsDeviation(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/internal/userparams"
 	"fence/fencekit/nb"
-	"fence/internal/experiment/sweepspec"
+	"fence/fencekit/sweepspec"
 	"fence/internal/expr"
 	"fence/internal/input/duration"
 	"fence/internal/sliceutil"

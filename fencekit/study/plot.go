@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/sweepspec"
 	"fence/internal/experiment/rowinfo"
-	"fence/internal/experiment/sweepspec"
 	"fence/plots"
 )
 

@@ -13,10 +13,10 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
 	"fence/fencekit/nb"
 	"fence/fencekit/trace"
-	"fence/internal/evidence"
 	"fence/internal/notebook/slider"
 	"fence/internal/sliceutil"
 	"fence/plots"

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/nb"
-	"fence/internal/evidence"
 )
 
 func readJSONText(t *testing.T, text string) Table {

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/locks"
-	"fence/internal/evidence"
 	"fence/internal/notebook/cellserver"
 	"fence/internal/notebook/sweepcache"
 )

@@ -12,8 +12,8 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
-	"fence/internal/evidence"
 	"fence/internal/notebook/sweepcache"
 )
 

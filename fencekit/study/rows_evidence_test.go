@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
-	"fence/internal/evidence"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/testenv"
 )
 

@@ -9,8 +9,8 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/protocol"
+	"fence/fencekit/sweepspec"
 	"fence/internal/experiment/knobcheck"
-	"fence/internal/experiment/sweepspec"
 	"fence/internal/notebook/sweepcache"
 	"fence/internal/sliceutil"
 )

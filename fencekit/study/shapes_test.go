@@ -11,8 +11,8 @@ import (
 
 	"fence/fencekit/election"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/locks"
-	"fence/internal/evidence"
 )
 
 func TestConcatAddsAParameter(t *testing.T) {

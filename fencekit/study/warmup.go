@@ -1,7 +1,7 @@
 package study
 
 import (
-	"fence/internal/evidence"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/sliceutil"
 )
 

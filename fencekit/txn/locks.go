@@ -3,9 +3,9 @@ package txn
 import (
 	"time"
 
+	"fence/fencekit/internal/locktable"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
-	"fence/fencekit/txn/locktable"
 )
 
 // lockRequest names a transaction by its client, which runs one at a time.

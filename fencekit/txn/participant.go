@@ -3,9 +3,9 @@ package txn
 import (
 	"slices"
 
+	"fence/fencekit/internal/locktable"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
-	"fence/fencekit/txn/locktable"
 )
 
 // participant is a site that has a part of the data, under strict two-phase locking. It serves each request once however often it comes.

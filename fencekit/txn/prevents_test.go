@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/protocol"
 	"fence/fencekit/txn"
-	"fence/internal/evidence"
 )
 
 func TestOnlyTheDeclaringFamilyHasExactZeros(t *testing.T) {

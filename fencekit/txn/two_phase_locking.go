@@ -3,8 +3,8 @@ package txn
 import (
 	"slices"
 
+	"fence/fencekit/internal/locktable"
 	"fence/fencekit/sim"
-	"fence/fencekit/txn/locktable"
 	"fence/fencekit/txn/workload"
 )
 

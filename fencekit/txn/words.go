@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"fence/fencekit/internal/locktable"
 	"fence/fencekit/sim"
-	"fence/fencekit/txn/locktable"
 	"fence/internal/action"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"

@@ -19,9 +19,9 @@ var engine = []string{
 	"fencekit/coordination", "fencekit/deadlock", "fencekit/dist", "fencekit/election", "fencekit/export",
 	"fencekit/graph", "fencekit/internal/durationtable", "fencekit/interval", "fencekit/lease", "fencekit/locks",
 	"fencekit/logical", "fencekit/multicast", "fencekit/mutex", "fencekit/ordering", "fencekit/protocol",
-	"fencekit/scenario", "fencekit/sim", "fencekit/snapshot", "fencekit/spans", "fencekit/steps", "fencekit/sweep",
+	"fencekit/scenario", "fencekit/sim", "fencekit/snapshot", "fencekit/spans", "fencekit/steps", "internal/sweep",
 	"fencekit/termination", "fencekit/trace", "fencekit/txn", "fencekit/txn/atomicity", "fencekit/txn/commit",
-	"fencekit/txn/history", "fencekit/txn/locktable", "fencekit/txn/workload", "fencekit/workflow",
+	"fencekit/txn/history", "fencekit/internal/locktable", "fencekit/txn/workload", "fencekit/workflow",
 	"fencekit/internal/simlog", "internal/explog", "internal/input/duration", "internal/input/timestamp",
 	"internal/expr",
 }
@@ -50,7 +50,7 @@ var forbiddenImports = []struct {
 	{
 		// A history may be shared by its caller's goroutines, and caches some results. Package interval caches
 		// quantiles for all callers. The workers of a sweep share a pool of package simlog.
-		without(without(without(without(engine, "fencekit/sweep"), "fencekit/txn/history"), "fencekit/interval"),
+		without(without(without(without(engine, "internal/sweep"), "fencekit/txn/history"), "fencekit/interval"),
 			"fencekit/internal/simlog"),
 		[]string{"sync/..."},
 		"only the sweep runs in parallel",
@@ -143,7 +143,7 @@ func checkMapOrder(p *pkg) []string {
 }
 
 func checkGoroutines(p *pkg) []string {
-	if !slices.Contains(engine, p.dir) || p.dir == "fencekit/sweep" {
+	if !slices.Contains(engine, p.dir) || p.dir == "internal/sweep" {
 		return nil
 	}
 	return p.inspect(func(n ast.Node) string {

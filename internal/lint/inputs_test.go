@@ -22,7 +22,7 @@ var (
 
 // readNoInputs are the folders, files and functions that open files which no user has named as a command's input.
 var readNoInputs = []string{
-	"internal/input/infile", "fencekit/outfile", // they implement the rule
+	"internal/input/infile", "internal/outfile", // they implement the rule
 	// These find out whether Fence wrote a file, and whether a sheet is filled in.
 	"fencekit/logfile readEnds", "cmd/fence/internal/cli IsMetaFile",
 	"cmd/fence/internal/cli isPage", "cmd/fence/internal/teachcmd textOfFile",

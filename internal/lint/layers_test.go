@@ -16,16 +16,16 @@ import (
 // folders, which may not import one another.
 var layers = []struct{ name, folders string }{
 	{"helpers", "internal data ."},
-	{"basics", "fencekit/clock fencekit/dist fencekit/graph fencekit/interval fencekit/outfile fencekit/sweep " +
+	{"basics", "fencekit/clock fencekit/dist fencekit/graph fencekit/interval internal/outfile internal/sweep " +
 		"fencekit/trace fencekit/clocksync/ntplog fencekit/internal/durationtable"},
 	{"tables", "fencekit/frame fencekit/logical fencekit/recordings fencekit/steps fencekit/internal " +
-		"internal/evidence"},
-	{"engines", "fencekit/applog fencekit/audit fencekit/export fencekit/lease fencekit/protocol fencekit/renewal " +
+		"fencekit/frame/evidence"},
+	{"engines", "fencekit/internal/applog fencekit/audit fencekit/export fencekit/lease fencekit/protocol fencekit/renewal " +
 		"fencekit/sim fencekit/spans"},
 	{"families", "fencekit/* fencekit/internal/usermodel"},
 	{"experiments", "fencekit fencekit/claims fencekit/families fencekit/lesson internal/experiment " +
 		"test/bench/lanelogs"},
-	{"figures", "plots fencekit/nb fencekit/logfile internal/episode"},
+	{"figures", "plots fencekit/nb fencekit/logfile fencekit/lesson/episode"},
 	{"studies", "fencekit/picker fencekit/study"},
 	{"documents", "internal/present"},
 	{"pages", "report player"},
@@ -38,13 +38,13 @@ var layers = []struct{ name, folders string }{
 var exceptions = []string{
 	"fencekit/dist imports fencekit/internal/durationtable", // it reads tables by the same rules as package recordings
 	"fencekit/frame imports fencekit/internal",              // package means chooses the interval of a mean
-	"internal/evidence imports fencekit/frame",              // it defines the notes on cells
+	"fencekit/frame/evidence imports fencekit/frame",        // it defines the notes on cells
 	"fencekit/logical imports fencekit/frame",               // the events are returned as a table
 
-	"fencekit/applog imports fencekit/audit",   // for suggestions about a misspelt event
-	"fencekit/sim imports fencekit/audit",      // runs and explorations end in verdicts
-	"fencekit/protocol imports fencekit/audit", // rules return verdicts
-	"fencekit/protocol imports fencekit/sim",   // families run on the simulator
+	"fencekit/internal/applog imports fencekit/audit", // for suggestions about a misspelt event
+	"fencekit/sim imports fencekit/audit",             // runs and explorations end in verdicts
+	"fencekit/protocol imports fencekit/audit",        // rules return verdicts
+	"fencekit/protocol imports fencekit/sim",          // families run on the simulator
 
 	"fencekit/deadlock imports fencekit/txn",           // they share a workload and the lock table
 	"fencekit/coordination imports fencekit/consensus", // one of the methods that it compares
@@ -53,7 +53,7 @@ var exceptions = []string{
 	"internal/experiment imports fencekit", // other packages there set up and describe an experiment
 	"fencekit/claims imports fencekit",     // a claim is checked on the experiment that a notebook would run
 
-	"internal/episode imports plots", // its tests check that every diagram can be drawn
+	"fencekit/lesson/episode imports plots", // its tests check that every diagram can be drawn
 
 	"player imports report", // the page of a log has its audit
 

@@ -14,7 +14,7 @@ import (
 // mayReadPhrases lists the files and folders that read text which Fence has not written, or whose wording is frozen.
 var mayReadPhrases = []string{
 	// The logs, files and errors of other programs.
-	"cmd/fence-kernel/", "cmd/fence/internal/lab/", "fencekit/applog/", "fencekit/clocksync/ntplog/",
+	"cmd/fence-kernel/", "cmd/fence/internal/lab/", "fencekit/internal/applog/", "fencekit/clocksync/ntplog/",
 	"fencekit/export/shiviz_read.go", "fencekit/recordings/", "internal/input/", "scripts/",
 	"fencekit/leaders/guesses.go",
 	"servers/", // in the module live
@@ -23,7 +23,7 @@ var mayReadPhrases = []string{
 	"fencekit/nb/save.go", "fencekit/lesson/expect_parts.go",
 	// The files of earlier releases.
 	"fencekit/frame/role_old.go", "fencekit/logfile/reports_released.go", "cmd/fence/internal/causalview/notes.go",
-	"internal/experiment/captions/released.go",
+	"fencekit/captions/released.go",
 }
 
 // releasedValues are values of exported fields, Parameter.Kind and ntplog's Format, and so are never reworded.

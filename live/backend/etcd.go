@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"time"
 
-	"fence/live/etcd"
+	"fence/live/internal/etcd"
 )
 
 // etcdSession locks by a key that is attached to a lease. The token is the revision that created the key.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"fence/fencekit/outfile"
+	"fence/internal/outfile"
 )
 
 // record is a token and a value as one text. The token has a fixed width, so that records sort by it.

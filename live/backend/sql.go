@@ -11,7 +11,7 @@ import (
 
 	"github.com/lib/pq"
 
-	"fence/live/sqldb"
+	"fence/live/internal/sqldb"
 )
 
 // A table is a store of one row, fenced by a conditional UPDATE. In its statements, %[1]s is the schema.

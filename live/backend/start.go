@@ -5,7 +5,7 @@ import (
 	"errors"
 	"io"
 
-	"fence/live/servers"
+	"fence/live/internal/servers"
 )
 
 // redlockServers is the number that Redis' description of the algorithm uses.

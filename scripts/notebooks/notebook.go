@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"fence/fencekit/outfile"
+	"fence/internal/outfile"
 )
 
 // A Notebook is a file of Jupyter's, format 4.

@@ -11,8 +11,8 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
+	"fence/fencekit/sweepspec"
 	"fence/internal/experiment/rareresult"
-	"fence/internal/experiment/sweepspec"
 	"fence/internal/testenv"
 )
 

@@ -11,7 +11,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/experiment/sweepspec"
+	"fence/fencekit/sweepspec"
 	"fence/internal/testenv"
 )
 

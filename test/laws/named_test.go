@@ -15,9 +15,9 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/fencekit/sweepspec"
 	"fence/fencekit/trace"
 	"fence/internal/experiment/rareresult"
-	"fence/internal/experiment/sweepspec"
 	"fence/internal/notebook/sweepcache"
 	"fence/internal/testenv"
 )

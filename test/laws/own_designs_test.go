@@ -11,10 +11,10 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
 	"fence/internal/arith"
-	"fence/internal/evidence"
 	"fence/internal/experiment/rareresult"
 	"fence/internal/testenv"
 )

@@ -13,9 +13,9 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
-	"fence/internal/evidence"
 	"fence/internal/experiment/rareresult"
 	"fence/internal/notebook/sweepcache"
 	"fence/internal/sliceutil"

@@ -12,7 +12,7 @@ import (
 
 	"fence/fencekit/families"
 	"fence/fencekit/protocol"
-	"fence/internal/experiment/sweepspec"
+	"fence/fencekit/sweepspec"
 )
 
 func main() {

@@ -17,7 +17,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/memory"
 
 	"fence/fencekit/frame"
-	"fence/fencekit/frame/frametest"
+	"fence/fencekit/frame/internal/frametest"
 	"fence/internal/testenv"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
-	"fence/fencekit/frame/frametest"
+	"fence/fencekit/frame/internal/frametest"
 )
 
 // FuzzRead reads anything: it must not crash and not take more than its bound, and what it reads must write and read

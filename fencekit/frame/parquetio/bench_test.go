@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
-	"fence/fencekit/frame/frametest"
+	"fence/fencekit/frame/internal/frametest"
 )
 
 // manyRows is the frame that is timed.

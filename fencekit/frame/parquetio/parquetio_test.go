@@ -20,8 +20,8 @@ import (
 	"github.com/parquet-go/parquet-go/format"
 
 	"fence/fencekit/frame"
-	"fence/fencekit/frame/frametest"
 	"fence/fencekit/frame/internal/columnar"
+	"fence/fencekit/frame/internal/frametest"
 	"fence/internal/testenv"
 )
 

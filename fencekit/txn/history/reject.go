@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
+	"fence/fencekit/internal/locktable"
 	"fence/fencekit/trace"
-	"fence/fencekit/txn/locktable"
 	"fence/internal/usererr"
 )
 

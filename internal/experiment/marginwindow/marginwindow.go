@@ -8,7 +8,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/lease"
-	"fence/fencekit/sweep"
+	"fence/internal/sweep"
 )
 
 // A Window is the time in which some consecutive writes of one trial arrive.

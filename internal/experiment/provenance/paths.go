@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"fence/fencekit/frame"
-	"fence/internal/evidence"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/input/filename"
 	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/fencekit/internal/recorded"
 	"fence/fencekit/lease"
-	"fence/internal/evidence/recorded"
 )
 
 // probedHolds is the share of a probe's holds that get an added value.

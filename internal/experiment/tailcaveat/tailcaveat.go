@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
-	"fence/internal/evidence"
+	"fence/fencekit/frame/evidence"
 )
 
 // The values of a _basis column for an event that cannot happen.

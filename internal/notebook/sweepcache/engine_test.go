@@ -16,7 +16,7 @@ import (
 func engineFiles(t *testing.T) []string {
 	const format = `{{if and .Module .Module.Main}}{{$dir := slice .ImportPath (len .Module.Path)}}` +
 		`{{range .GoFiles}}{{$dir}}/{{.}} {{end}}{{range .EmbedFiles}}{{$dir}}/{{.}} {{end}}{{end}}`
-	list := testenv.Go("list", "-deps", "-f", format, "./internal/experiment/sweepspec", "./fencekit/families")
+	list := testenv.Go("list", "-deps", "-f", format, "./fencekit/sweepspec", "./fencekit/families")
 	list.Dir = "../../.."
 	listed, err := list.Output()
 	must(t, err)

@@ -16,14 +16,14 @@ import (
 
 	"fence/cmd/shell"
 	"fence/fencekit/leaders"
-	"fence/fencekit/outfile"
 	"fence/fencekit/trace"
 	"fence/internal/input/infile"
+	"fence/internal/outfile"
 	"fence/internal/sliceutil"
 	"fence/internal/usererr"
 	"fence/live/backend"
-	"fence/live/drill"
-	"fence/live/servers"
+	"fence/live/internal/drill"
+	"fence/live/internal/servers"
 )
 
 // A drillCommand does faults to the user's program.

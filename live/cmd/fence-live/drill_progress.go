@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"fence/cmd/shell"
-	"fence/live/drill"
+	"fence/live/internal/drill"
 )
 
 // drillProgress counts runs. On a terminal it rewrites one line; elsewhere it adds one at most every ten seconds.

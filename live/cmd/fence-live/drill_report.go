@@ -12,11 +12,11 @@ import (
 	"strings"
 
 	"fence/cmd/shell"
-	"fence/internal/present/document"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
-	"fence/live/drill"
+	"fence/live/internal/drill"
 	"fence/plots"
+	"fence/report/document"
 )
 
 // drillFormats are the table of faults, the rows of runs, the page, and the lanes.

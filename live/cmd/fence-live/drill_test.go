@@ -17,9 +17,9 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 	"fence/internal/testenv"
-	"fence/live/drill"
+	"fence/live/internal/drill"
+	"fence/live/internal/servers"
 	"fence/live/redis"
-	"fence/live/servers"
 )
 
 func holderOfKind(kind string) string {

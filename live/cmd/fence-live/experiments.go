@@ -15,9 +15,9 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
-	"fence/live/etcdlab"
-	"fence/live/pglab"
-	"fence/live/servers"
+	"fence/live/internal/etcdlab"
+	"fence/live/internal/pglab"
+	"fence/live/internal/servers"
 )
 
 // experiments are the commands of docs/reference/validation.md.

@@ -3,7 +3,7 @@ package main
 import (
 	"context"
 
-	"fence/fencekit/outfile"
+	"fence/internal/outfile"
 )
 
 type trackerKey struct{}

@@ -22,9 +22,9 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/testenv"
 	"fence/live/backend"
-	"fence/live/etcd"
+	"fence/live/internal/etcd"
+	"fence/live/internal/sqldb"
 	"fence/live/redis"
-	"fence/live/sqldb"
 )
 
 const staleWriteSchedule = " --schedule ../../../data/schedules/stale-write.json"

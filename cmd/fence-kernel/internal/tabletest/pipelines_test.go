@@ -10,9 +10,9 @@ import (
 
 	"fence/fencekit/election"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
-	"fence/internal/evidence"
 	"fence/internal/testenv"
 )
 

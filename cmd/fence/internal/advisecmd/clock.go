@@ -14,9 +14,9 @@ import (
 	"fence/fencekit/clocksync/ownclock"
 	"fence/fencekit/logfile"
 	"fence/fencekit/trace"
-	"fence/internal/present/screens"
-	"fence/internal/present/views"
 	"fence/plots"
+	"fence/report/screens"
+	"fence/report/views"
 )
 
 const everySample = "show every sample instead of the summary"

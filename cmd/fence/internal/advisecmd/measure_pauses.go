@@ -9,7 +9,7 @@ import (
 	"fence/cmd/fence/internal/cli"
 	"fence/cmd/fence/internal/cmdline"
 	"fence/cmd/shell"
-	"fence/fencekit/measure"
+	"fence/internal/measure"
 )
 
 func measurePausesCommand(a *cli.App) *cobra.Command {

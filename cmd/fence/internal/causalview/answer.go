@@ -9,8 +9,8 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
-	"fence/internal/present/document"
 	"fence/internal/sliceutil"
+	"fence/report/document"
 )
 
 // Answer says in one sentence whether the timestamps of a log agree with the order of its events.

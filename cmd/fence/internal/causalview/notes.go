@@ -9,10 +9,10 @@ import (
 	"fence/fencekit/logical"
 	"fence/fencekit/spans"
 	"fence/fencekit/trace"
-	"fence/internal/present/document"
-	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/report/document"
+	"fence/report/views"
 )
 
 // About says in a line what the log is.

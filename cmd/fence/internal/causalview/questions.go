@@ -9,9 +9,9 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
-	"fence/internal/present/document"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/report/document"
 )
 
 // event finds the event that a flag names.

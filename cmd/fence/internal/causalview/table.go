@@ -8,7 +8,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
-	"fence/internal/present/document"
+	"fence/report/document"
 )
 
 // directlyAfter is the name of the column of an event's immediate predecessors.

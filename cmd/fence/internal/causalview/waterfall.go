@@ -12,10 +12,10 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/display"
 	"fence/internal/experiment/spantree"
-	"fence/internal/present/document"
 	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/report/document"
 )
 
 // Waterfall returns the brief form of a log of spans: what is remarkable about it, and a row for each span. It returns

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"fence/cmd/shell"
-	"fence/internal/present/document"
+	"fence/report/document"
 )
 
 // This file chooses between the brief and the full form of a result.

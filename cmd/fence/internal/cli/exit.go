@@ -16,9 +16,9 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/audit"
 	"fence/fencekit/lease"
-	"fence/fencekit/outfile"
 	"fence/internal/display"
 	"fence/internal/input/infile"
+	"fence/internal/outfile"
 )
 
 // The exit codes.

@@ -5,11 +5,11 @@ import (
 	"io"
 	"strconv"
 
+	"fence/fencekit/frame/papertable"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/papertable"
 	"fence/internal/experiment/provenance"
-	"fence/internal/present/views"
 	"fence/plots"
+	"fence/report/views"
 )
 
 // complete adds the program, the command and its input files to an origin.

@@ -14,16 +14,16 @@ import (
 	"fence/cmd/fence/internal/cmdline"
 	"fence/cmd/shell"
 	"fence/fencekit/frame"
-	"fence/fencekit/outfile"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/display"
-	"fence/internal/evidence"
 	"fence/internal/input/infile"
 	"fence/internal/input/textfile"
 	"fence/internal/lazyregexp"
-	"fence/internal/present/document"
-	"fence/internal/present/views"
+	"fence/internal/outfile"
 	"fence/internal/signature"
 	"fence/plots"
+	"fence/report/document"
+	"fence/report/views"
 )
 
 // An Output is the destination of a command's result. It owns the flags that choose the file, the format and the

@@ -12,7 +12,7 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/cmd/fence/internal/cmdline"
-	"fence/internal/experiment/sweepspec"
+	"fence/fencekit/sweepspec"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )

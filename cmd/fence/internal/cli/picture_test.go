@@ -11,8 +11,8 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
+	"fence/fencekit/sweepspec"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/sweepspec"
 	"fence/internal/testenv"
 	"fence/plots"
 )

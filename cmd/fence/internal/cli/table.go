@@ -5,13 +5,13 @@ import (
 	"io"
 	"slices"
 
+	"fence/fencekit/captions"
 	"fence/fencekit/frame"
-	"fence/internal/evidence"
-	"fence/internal/experiment/captions"
-	"fence/internal/present/document"
-	"fence/internal/present/views"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/textutil"
 	"fence/report"
+	"fence/report/document"
+	"fence/report/views"
 )
 
 // WriteRows writes a frame as CSV or JSON, or else the table that show makes of it, and commits it. The closing parts

@@ -13,9 +13,9 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/display"
-	"fence/internal/present/document"
-	"fence/internal/present/screens"
-	"fence/internal/present/views"
+	"fence/report/document"
+	"fence/report/screens"
+	"fence/report/views"
 )
 
 // attemptExplainer holds the flags of fence explain without an argument.

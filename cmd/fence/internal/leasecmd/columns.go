@@ -14,8 +14,8 @@ import (
 	"fence/fencekit/claims"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
-	"fence/internal/present/views"
 	"fence/internal/sliceutil"
+	"fence/report/views"
 )
 
 // Columns returns the command fence columns.

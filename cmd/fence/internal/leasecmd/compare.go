@@ -11,9 +11,9 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/experiment/rareresult"
-	"fence/internal/present/screens"
-	"fence/internal/present/views"
 	"fence/plots"
+	"fence/report/screens"
+	"fence/report/views"
 )
 
 // Compare returns the command fence compare.

@@ -5,8 +5,8 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	"fence/fencekit"
-	"fence/internal/present/screens"
-	"fence/internal/present/views"
+	"fence/report/screens"
+	"fence/report/views"
 )
 
 // Control returns the command fence control.

@@ -10,9 +10,9 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/present/screens"
-	"fence/internal/present/views"
 	"fence/plots"
+	"fence/report/screens"
+	"fence/report/views"
 )
 
 // Drift returns the command fence drift.

@@ -5,9 +5,9 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	"fence/fencekit"
-	"fence/internal/present/screens"
-	"fence/internal/present/views"
 	"fence/plots"
+	"fence/report/screens"
+	"fence/report/views"
 )
 
 // Failover returns the command fence failover.

@@ -16,10 +16,10 @@ import (
 	"fence/internal/colname"
 	"fence/internal/display"
 	"fence/internal/experiment/rareresult"
-	"fence/internal/present/document"
-	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/usererr"
+	"fence/report/document"
+	"fence/report/views"
 )
 
 // heat holds the flags of the map that is drawn of a grid.

@@ -9,10 +9,10 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/sweepspec"
 	"fence/internal/experiment/rareresult"
-	"fence/internal/experiment/sweepspec"
-	"fence/internal/present/document"
-	"fence/internal/present/views"
+	"fence/report/document"
+	"fence/report/views"
 )
 
 // question holds the flags --versus and --precision of a grid.

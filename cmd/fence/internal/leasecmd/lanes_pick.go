@@ -12,9 +12,9 @@ import (
 	"fence/cmd/fence/internal/cmdline"
 	"fence/fencekit"
 	"fence/fencekit/lease"
-	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/report/views"
 )
 
 // seeker holds the flags that look for a run worth seeing.

@@ -8,7 +8,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/recordings"
-	"fence/internal/experiment/sweepspec"
+	"fence/fencekit/sweepspec"
 )
 
 // The words of a study mean what the flags do: also for how often recorded pauses come.

@@ -8,10 +8,10 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/internal/experiment/provenance"
-	"fence/internal/present/document"
-	"fence/internal/present/views"
 	"fence/internal/textutil"
 	"fence/plots"
+	"fence/report/document"
+	"fence/report/views"
 )
 
 // A presentation says how to show the frame of an experiment. Only the fields for the output's format need be set.

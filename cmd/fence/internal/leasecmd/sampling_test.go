@@ -16,7 +16,7 @@ import (
 	. "fence/cmd/fence/internal/clitest"
 	"fence/cmd/fence/internal/leasecmd"
 	"fence/fencekit/frame"
-	"fence/internal/experiment/sweepspec"
+	"fence/fencekit/sweepspec"
 	"fence/internal/testenv"
 )
 

@@ -14,8 +14,8 @@ import (
 	"fence/fencekit/lease"
 	"fence/internal/colname"
 	"fence/internal/display"
-	"fence/internal/present/document"
-	"fence/internal/present/views"
+	"fence/report/document"
+	"fence/report/views"
 )
 
 // Schedule returns the command fence schedule.

@@ -11,11 +11,11 @@ import (
 	"fence/cmd/fence/internal/cmdline"
 	"fence/fencekit"
 	"fence/fencekit/frame"
-	"fence/internal/experiment/sweepspec"
-	"fence/internal/present/document"
-	"fence/internal/present/screens"
-	"fence/internal/present/views"
+	"fence/fencekit/sweepspec"
 	"fence/plots"
+	"fence/report/document"
+	"fence/report/screens"
+	"fence/report/views"
 )
 
 // varied are the flags that a command has no use for, since what they set is what it varies.

@@ -16,9 +16,9 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/present/document"
-	"fence/internal/present/screens"
-	"fence/internal/present/views"
+	"fence/report/document"
+	"fence/report/screens"
+	"fence/report/views"
 )
 
 // shownSeeds is how many seeds a table of trials shows; the other forms hold all.

@@ -8,7 +8,7 @@ import (
 	"fence/cmd/fence/internal/cli"
 	"fence/fencekit"
 	"fence/fencekit/frame"
-	"fence/internal/present/views"
+	"fence/report/views"
 )
 
 // This file has fence trials with rare sampling.

@@ -15,10 +15,10 @@ import (
 	"fence/fencekit/logfile"
 	"fence/fencekit/trace"
 	"fence/internal/input/duration"
-	"fence/internal/present/screens"
 	"fence/internal/textutil"
 	"fence/plots"
 	"fence/report"
+	"fence/report/screens"
 )
 
 // parseOffsets reads the entries of --offset.

@@ -17,8 +17,8 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/spans"
 	"fence/fencekit/trace"
-	"fence/internal/present/document"
 	"fence/plots"
+	"fence/report/document"
 )
 
 // causality holds the flags of questions about what happened before what.

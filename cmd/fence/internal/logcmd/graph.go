@@ -13,9 +13,9 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/graph"
 	"fence/fencekit/trace"
-	"fence/internal/present/screens"
-	"fence/internal/present/views"
 	"fence/plots"
+	"fence/report/screens"
+	"fence/report/views"
 )
 
 // Graph returns the command fence graph.

@@ -8,10 +8,10 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/protocol"
 	"fence/internal/experiment/rowinfo"
-	"fence/internal/present/document"
-	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/plots"
+	"fence/report/document"
+	"fence/report/views"
 )
 
 // writeDetails writes or draws a table with a row for each run, takeover or step of time.

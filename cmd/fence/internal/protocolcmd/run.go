@@ -16,11 +16,11 @@ import (
 	"fence/cmd/fence/internal/render"
 	"fence/cmd/fence/internal/runinput"
 	"fence/fencekit/audit"
-	"fence/fencekit/outfile"
 	"fence/fencekit/scenario"
 	"fence/fencekit/sim"
-	"fence/internal/experiment/sweepspec"
+	"fence/fencekit/sweepspec"
 	"fence/internal/input/infile"
+	"fence/internal/outfile"
 	"fence/internal/textutil"
 )
 

@@ -18,11 +18,11 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 	"fence/internal/label"
-	"fence/internal/present/document"
-	"fence/internal/present/screens"
-	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/report/document"
+	"fence/report/screens"
+	"fence/report/views"
 )
 
 // exploredStates bounds an exploration that names no limit: some 100 MB.

@@ -12,9 +12,9 @@ import (
 	"fence/cmd/fence/internal/render"
 	"fence/fencekit/trace"
 	"fence/internal/golden"
-	"fence/internal/present/views"
 	"fence/internal/testenv"
 	"fence/plots"
+	"fence/report/views"
 )
 
 // rumour is a scenario whose run holds what is expected, and which some order violates.

@@ -8,9 +8,9 @@ import (
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
 	"fence/cmd/fence/internal/render"
-	"fence/internal/present/views"
 	"fence/internal/testenv"
 	"fence/plots"
+	"fence/report/views"
 )
 
 // An exit code of 1 never comes without a word: what the output does not show is said, a line each.

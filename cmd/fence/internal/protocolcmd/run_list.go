@@ -14,9 +14,9 @@ import (
 	"fence/internal/display"
 	"fence/internal/expr"
 	"fence/internal/label"
-	"fence/internal/present/document"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/report/document"
 )
 
 // listFamily writes a family's algorithms, and the knobs that --set changes.

@@ -8,7 +8,7 @@ import (
 	"fence/cmd/fence/internal/protocolcmd"
 	"fence/fencekit/families"
 	"fence/internal/display"
-	"fence/internal/present/document"
+	"fence/report/document"
 )
 
 func TestListFamilyNamesEverythingOnce(t *testing.T) {

@@ -15,9 +15,9 @@ import (
 	"fence/fencekit/scenario"
 	"fence/fencekit/trace"
 	"fence/internal/golden"
-	"fence/internal/present/views"
 	"fence/internal/testenv"
 	"fence/plots"
+	"fence/report/views"
 )
 
 // The worked example, as a person sees it.

@@ -7,10 +7,10 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	"fence/fencekit/frame"
-	"fence/internal/present/document"
-	"fence/internal/present/screens"
-	"fence/internal/present/views"
 	"fence/internal/textutil"
+	"fence/report/document"
+	"fence/report/screens"
+	"fence/report/views"
 )
 
 // NewDrawableOutput adds the output of a command whose result is a table or a picture. All is what --all shows.

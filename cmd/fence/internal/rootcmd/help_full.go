@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"fence/internal/display"
-	"fence/internal/present/document"
 	"fence/internal/sliceutil"
+	"fence/report/document"
 )
 
 // fullHelpScreen is the help for -h --all. It describes every subcommand and flag, in groups.

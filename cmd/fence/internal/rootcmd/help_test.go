@@ -10,8 +10,8 @@ import (
 	. "fence/cmd/fence/internal/clitest"
 	"fence/cmd/fence/internal/rootcmd"
 	"fence/fencekit/trace"
-	"fence/internal/present/document"
 	"fence/internal/testenv"
+	"fence/report/document"
 )
 
 // TestTablesFitAScreen holds every table and page of help to the width of a screen.

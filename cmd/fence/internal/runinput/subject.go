@@ -14,7 +14,7 @@ import (
 	"fence/fencekit/steps"
 	"fence/fencekit/trace"
 	"fence/internal/label"
-	"fence/internal/present/screens"
+	"fence/report/screens"
 )
 
 // Subject is something to run: a scenario, or an algorithm of a family.

@@ -8,7 +8,7 @@ import (
 	"fence/cmd/fence/internal/render"
 	"fence/fencekit/frame"
 	"fence/fencekit/txn/atomicity"
-	"fence/internal/present/screens"
+	"fence/report/screens"
 )
 
 // Atomicity returns the command fence atomicity.

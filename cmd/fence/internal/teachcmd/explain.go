@@ -24,11 +24,11 @@ import (
 	"fence/fencekit/logfile"
 	"fence/fencekit/steps"
 	"fence/internal/input/filename"
-	"fence/internal/present/document"
-	"fence/internal/present/views"
 	"fence/internal/sliceutil"
 	"fence/player"
 	"fence/plots"
+	"fence/report/document"
+	"fence/report/views"
 )
 
 const explainHelp = `Explain runs an algorithm on a small example (a lesson) and gives the reason for each step. Every

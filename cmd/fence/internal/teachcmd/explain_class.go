@@ -17,9 +17,9 @@ import (
 	"fence/fencekit/frame"
 	"fence/internal/input/infile"
 	"fence/internal/input/textfile"
-	"fence/internal/present/document"
-	"fence/internal/present/views"
 	"fence/internal/sliceutil"
+	"fence/report/document"
+	"fence/report/views"
 )
 
 // wantsClass reports whether the arguments or the format ask for a table of marks.

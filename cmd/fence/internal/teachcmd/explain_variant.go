@@ -7,7 +7,7 @@ import (
 	"fence/cmd/fence/internal/cli"
 	"fence/cmd/fence/internal/render"
 	"fence/cmd/fence/internal/worksheet"
-	"fence/internal/present/document"
+	"fence/report/document"
 )
 
 // wantsYAML reports whether -f or the name of the output file asks for YAML.

@@ -18,8 +18,8 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/scenario"
 	"fence/fencekit/trace"
-	"fence/internal/present/screens"
 	"fence/internal/sliceutil"
+	"fence/report/screens"
 )
 
 // Promises returns the command fence promises.

@@ -15,8 +15,8 @@ import (
 	"fence/data"
 	"fence/fencekit/snapshot"
 	"fence/internal/display"
-	"fence/internal/present/document"
 	"fence/plots"
+	"fence/report/document"
 )
 
 // Snapshot returns the command fence snapshot.

@@ -8,8 +8,8 @@ import (
 	"fence/cmd/fence/internal/runinput"
 	"fence/fencekit/snapshot"
 	"fence/fencekit/trace"
-	"fence/internal/present/screens"
 	"fence/plots"
+	"fence/report/screens"
 )
 
 func latticeCommand(a *cli.App) *cobra.Command {

@@ -7,7 +7,7 @@ import (
 	"fence/cmd/fence/internal/cmdline"
 	"fence/cmd/fence/internal/render"
 	"fence/fencekit/frame"
-	"fence/internal/present/screens"
+	"fence/report/screens"
 )
 
 // tableCommand returns a command without arguments whose result is a short table.

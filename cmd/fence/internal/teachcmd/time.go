@@ -13,8 +13,8 @@ import (
 	"fence/fencekit/clocksync"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
-	"fence/internal/present/screens"
 	"fence/plots"
+	"fence/report/screens"
 )
 
 // Time returns the command fence time.

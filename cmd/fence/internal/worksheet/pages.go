@@ -7,9 +7,9 @@ import (
 
 	"fence/fencekit/steps"
 	"fence/internal/label"
-	"fence/internal/present/document"
-	"fence/internal/present/views"
 	"fence/internal/sliceutil"
+	"fence/report/document"
+	"fence/report/views"
 )
 
 // Page is one view of a sheet, for each kind of output.

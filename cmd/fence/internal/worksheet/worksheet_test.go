@@ -12,8 +12,8 @@ import (
 
 	"fence/fencekit/steps"
 	"fence/internal/golden"
-	"fence/internal/present/document"
 	"fence/internal/testenv"
+	"fence/report/document"
 )
 
 // cache holds the sheets that tests share, since some take many draws.

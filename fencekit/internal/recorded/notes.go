@@ -1,0 +1,116 @@
+package recorded
+
+import (
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
+)
+
+// TooShort is the caveat of an interval that is wide because of the recordings.
+var TooShort = evidence.Caveat{
+	Kind:   evidence.ShortRecording,
+	Fact:   "the intervals are wide because the recording is short, and more trials would hardly narrow them",
+	Remedy: "record for longer, or fit a distribution to the recording",
+}
+
+// wide is the share of its estimate from which the width of an interval needs an explanation.
+const wide = 0.5
+
+// Notes returns the notes of a cell whose limits are those of [Cell.Limits]. Without its numbers, it can be pooled and
+// subtracted only through those limits.
+func (c Cell) Notes(withNumbers bool) []frame.Note {
+	low, high := c.Limits()
+	notes := []frame.Note{{Kind: evidence.Recorded}}
+	if withNumbers && !math.IsNaN(high) && !math.IsInf(high, 0) {
+		notes[0] = c.Note(high)
+	}
+	if c.IsLimitedByRecording() && high-low > wide*math.Abs(c.Value) {
+		notes = append(notes, evidence.CaveatNotes(TooShort)...)
+	}
+	return notes
+}
+
+// exactFields is the number of the fields in a note that keep all their digits. The next one counts the sections.
+const exactFields = 6
+
+// Note returns the note that stores the cell. high is the upper limit in the table. It identifies the cell, since cells
+// that are computed from it inherit its notes. Files have the numbers in this order, so it must not change.
+func (c Cell) Note(high float64) frame.Note {
+	fields := []float64{c.Value, c.Low, c.High, c.Least, c.Most, c.noise, float64(len(c.sections))}
+	var text []byte
+	for i, x := range slices.Concat(fields, c.sections, c.effects) {
+		digits := -1
+		if i > exactFields {
+			digits = 7
+		}
+		text = strconv.AppendFloat(append(text, ' '), x, 'g', digits, 64)
+	}
+	return frame.Note{Kind: evidence.Recorded, Text: string(text[1:]), Value: high}
+}
+
+// read returns the cell that one of some notes stores for the given upper limit.
+func read(notes []frame.Note, high float64) (Cell, bool) {
+	for _, n := range evidence.OfKind(notes, evidence.Recorded) {
+		if !(math.Abs(n.Value-high) <= 1e-9*math.Abs(high)) {
+			continue
+		}
+		var x []float64
+		for field := range strings.FieldsSeq(n.Text) {
+			number, err := strconv.ParseFloat(field, 64)
+			if err != nil {
+				return Cell{}, false
+			}
+			x = append(x, number)
+		}
+		if len(x) > exactFields && x[exactFields] >= 0 && x[exactFields] < float64(len(x)-exactFields) {
+			runs, sections := x[exactFields+1:], int(x[exactFields])
+			return Cell{x[0], x[1], x[2], x[3], x[4], x[5], runs[:sections], runs[sections:]}, true
+		}
+	}
+	return Cell{}, false
+}
+
+// At returns the cell that a row of an estimate stores.
+func At(f frame.Frame, c frame.Column, row int) (Cell, bool) {
+	_, high := evidence.LimitNames(c)
+	return read(c.Notes(row), numberAt(f, high, row))
+}
+
+// numberAt returns a cell of a column of any numbers, or NaN if there is none.
+func numberAt(f frame.Frame, name string, row int) float64 {
+	if c, err := f.Column(name); err == nil {
+		if x, err := strconv.ParseFloat(c.Text(row), 64); err == nil {
+			return x
+		}
+	}
+	return math.NaN()
+}
+
+// Converted gives the estimate name the cells of source, of which it is a multiple in each row. Its limits stay.
+func Converted(f frame.Frame, name, source string) frame.Frame {
+	from, err := f.Column(source)
+	if err != nil || evidence.OfKind(frame.Must(frame.New(from)).Notes(), evidence.Recorded) == nil {
+		return f
+	}
+	return f.WithNotes(func(row int) []frame.Note {
+		cell, ok := At(f, from, row)
+		value, high := numberAt(f, name, row), numberAt(f, name+"_high", row)
+		factor := high / numberAt(f, source+"_high", row)
+		if value > 0 && cell.Value > 0 {
+			factor = value / cell.Value
+		}
+		if !ok || !(factor > 0) {
+			return evidence.OfKind(from.Notes(row), evidence.Recorded)
+		}
+		return []frame.Note{cell.Times(factor).Note(high)}
+	}, name)
+}
+
+// IsIn reports whether the interval of a cell includes the error of a recording.
+func IsIn(c frame.Column, row int) bool {
+	return evidence.OfKind(c.Notes(row), evidence.Recorded) != nil
+}

@@ -1,0 +1,207 @@
+// Package recorded adds the sampling error of recordings to the intervals of a sweep.
+//
+// A recording is a sample, and more trials do not lessen its error. After its trials, a sweep therefore makes two kinds
+// of short run. A section uses only one stretch of each recording, and shows how much another recording would differ.
+// A probe adds values that a recording may lack.
+//
+// With k sections, the variance V of an estimate over recordings is that of the sections' estimates, less their noise
+// over seeds, divided by k. Sections keep neighbouring values together, so V allows for bursts and drift. A probe
+// replaces a share of the recorded values by ones of a given length. Its change of the estimate, per value or per
+// typical burst, is the effect of one more such value. If e is the largest effect in one direction, that limit lies
+//
+//	√(d² + (e + z·√(V + e²))²)
+//
+// from the estimate, where d is its distance over trials, and z is 1.96. Without recorded events this is about 3e, the
+// rule of three. The lower limit of a rate is taken on the scale of its cube root.
+//
+// A difference has its own sections and probes, so it stays paired. Pooled parts average theirs.
+package recorded
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"fence/fencekit/dist"
+	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+)
+
+const mostSections = 16
+
+// The sections together have a quarter of the sweep's trials, and each probe has a fortieth.
+const sectionsDivisor, probeDivisor = 4, 40
+
+// A Use describes a recording that the trials draw from.
+type Use struct {
+	dist.Recording
+	Noun string // what each value is, such as "pause"
+	// Share is the part of the values that a probe may replace. It is small enough for their effects to add up. It is 0
+	// for a recording that needs no probe, because it is no fault.
+	Share float64
+	// Lease is the time that a fault competes with, and Harmful a length of it that does all the damage it can.
+	Lease, Harmful time.Duration
+}
+
+func (u Use) key() string { return keyOf(u.Recording) }
+
+func keyOf(r dist.Recording) string { return r.Name + "," + r.Column }
+
+// burst returns the typical number of long values that come together in the recording. It is 1 unless they are closer
+// to each other than chance explains.
+func (u Use) burst() float64 {
+	var long []int
+	for i, d := range u.Durations {
+		if d > u.Lease/4 {
+			long = append(long, i)
+		}
+	}
+	if len(long) < 3 || u.Share == 0 || u.IsSorted() {
+		return 1
+	}
+	// Two long values are in one burst if their distance is at most a tenth of the mean distance.
+	reach := max(1, len(u.Durations)/len(long)/10)
+	apart := 1.0
+	for range reach {
+		apart *= 1 - float64(len(long))/float64(len(u.Durations))
+	}
+	near, size, squares := 0.0, 1.0, 1.0
+	for i := 1; i < len(long); i++ {
+		if long[i]-long[i-1] > reach {
+			size = 0
+		} else {
+			near++
+		}
+		squares += float64(2*size) + 1
+		size++
+	}
+	expected := float64(float64(len(long)-1) * (1 - apart))
+	if near <= expected+float64(3*math.Sqrt(expected*apart)) {
+		return 1
+	}
+	// A value lies in a burst of squares/len(long) on average. By chance alone, that would be (2-apart)/apart.
+	return max(1, squares/float64(len(long))*apart/(2-apart))
+}
+
+// A Run is one of the extra runs.
+type Run struct {
+	First, Trials int // it repeats these trials of the sweep, counted from 0
+
+	section, sections int     // sections is 0 for a probe
+	probed            string  // the key of the recording that a probe changes
+	count             float64 // of the values that it replaces
+	bursts            float64 // the same in bursts
+	lengths           dist.Dist
+	// IsHarmful is true for the probe with the longest values.
+	IsHarmful bool
+}
+
+// Change returns a distribution as the run draws from it.
+func (r *Run) Change(d dist.Dist) dist.Dist {
+	if r.sections > 0 {
+		return d.Section(r.section, r.sections, false)
+	}
+	if !slices.ContainsFunc(d.Recordings(), func(one dist.Recording) bool { return keyOf(one) == r.probed }) {
+		return d
+	}
+	return d.Substituted(r.count, r.lengths)
+}
+
+// ChangeRated is like [Run.Change] for a recording that also gives the rate of its faults, and returns that rate too.
+// The rate has an error of its own, so the sections vary in their number of values.
+func (r *Run) ChangeRated(d dist.Dist) (dist.Dist, float64) {
+	if r.sections == 0 {
+		return r.Change(d), d.Rate()
+	}
+	d = d.Section(r.section, r.sections, true)
+	return d, d.Rate() * float64(r.sections)
+}
+
+// A Plan lists the extra runs of some rows. Rows that are compared must share one, so that their differences stay
+// paired.
+type Plan struct {
+	Runs     []Run // the sections come first
+	sections int
+}
+
+// NewPlan returns the plan for rows that use some recordings and have run some trials. A section has at least
+// leastSection trials, and a probe leastProbe.
+func NewPlan(uses []Use, trials, leastSection, leastProbe int) *Plan {
+	fewest := math.MaxInt
+	for _, u := range uses {
+		fewest = min(fewest, len(u.Durations))
+	}
+	p := &Plan{sections: 2 * min(max(fewest/6, 2), mostSections/2)} // an even number, for ChangeRated
+	each := max(trials/sectionsDivisor/p.sections, leastSection)
+	for i := range p.sections {
+		p.Runs = append(p.Runs, Run{First: i * each, Trials: each, section: i, sections: p.sections})
+	}
+	// A probe changes one recording, or it would cancel in the difference of two.
+	for _, key := range sliceutil.Distinct(sliceutil.Map(uses, Use.key)) {
+		probe := Run{Trials: max(trials/probeDivisor, leastProbe), probed: key, count: math.Inf(1)}
+		var lease, harmful time.Duration
+		burst := 1.0
+		for _, u := range uses {
+			if u.key() == key && u.Share > 0 {
+				probe.count = min(probe.count, float64(len(u.Durations))*min(u.Share, 0.5))
+				lease, harmful = max(lease, u.Lease), max(harmful, u.Harmful, slices.Max(u.Durations))
+				burst = max(burst, u.burst())
+			}
+		}
+		if harmful > 0 {
+			probe.bursts = probe.count / burst
+			p.addProbes(probe, lease, harmful)
+		}
+	}
+	return p
+}
+
+// addProbes adds a probe for each of some lengths. The longest does the most damage, but two margins may differ only in
+// what they make of a shorter one. The last range is narrow, since work gets a late write past the check only if it
+// just fits into the lease.
+func (p *Plan) addProbes(probe Run, lease, harmful time.Duration) {
+	for _, sixteenths := range [][2]time.Duration{{0, 8}, {8, 12}, {12, 15}, {15, 16}} {
+		probe.lengths = dist.Must(dist.Uniform(lease/16*sixteenths[0], lease/16*sixteenths[1]))
+		p.Runs = append(p.Runs, probe)
+	}
+	probe.lengths, probe.IsHarmful = dist.Must(dist.Constant(harmful)), true
+	p.Runs = append(p.Runs, probe)
+}
+
+// Describe returns the clause that says which recordings the intervals allow for, or "" if there are none.
+func Describe(uses []Use) string {
+	var samples []string
+	for _, u := range uses {
+		samples = append(samples, frame.Counted(len(u.Durations), "recorded "+u.Noun))
+	}
+	if samples == nil {
+		return ""
+	}
+	return "intervals include the sampling error of " + textutil.Few(sliceutil.Distinct(samples), 3, "and")
+}
+
+// Notes returns the notes for every cell of a row whose intervals include the error of some recordings.
+func Notes(uses []Use) (notes []frame.Note) {
+	for _, u := range uses {
+		notes = append(notes, frame.Note{Kind: evidence.Summary, Text: Describe([]Use{u})})
+		if u.burst() > 1 {
+			notes = append(notes, evidence.CaveatNotes(evidence.Caveat{Kind: evidence.Bursts,
+				Fact: "long " + u.Noun + "s come in bursts in the recording, but the model spreads them evenly, so it " +
+					"misses the harm of several in a row, and the intervals may be too narrow",
+				Remedy: "record until there are many bursts"})...)
+		}
+	}
+	return notes
+}
+
+// TrialNotes returns the notes for a table that has a row for each trial, and so no intervals of its own.
+func TrialNotes(uses []Use) []frame.Note {
+	if uses == nil {
+		return nil
+	}
+	return evidence.CaveatNotes(evidence.Caveat{
+		Fact:   "these rows take the recording as exact, so an interval computed from them omits its sampling error",
+		Remedy: "the means of a sweep include it"})
+}

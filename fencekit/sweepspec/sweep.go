@@ -1,0 +1,428 @@
+package sweepspec
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"fence/fencekit"
+	"fence/fencekit/lease"
+	"fence/fencekit/protocol"
+	"fence/internal/expr"
+	"fence/internal/sliceutil"
+	"fence/internal/sweep"
+	"fence/internal/usererr"
+)
+
+// word is name=values.
+type word struct{ name, list string }
+
+// cut takes words apart. Each name must be known, and come once.
+func cut(texts, known []string, aliases map[string]string) (all []word, err error) {
+	for _, text := range texts {
+		name, list, ok := strings.Cut(text, "=")
+		w := word{strings.TrimSpace(name), strings.TrimSpace(list)}
+		if to, ok := aliases[w.name]; ok {
+			w.name = to
+		}
+		switch {
+		case !ok:
+			return nil, fmt.Errorf("%q: must be a name and its values, such as name=1,2 or name=from..to/step", text)
+		case slices.ContainsFunc(all, func(o word) bool { return o.name == w.name }):
+			return nil, fmt.Errorf("%s is given twice; separate several values with commas", w.name)
+		case !slices.Contains(known, w.name[strings.LastIndex(w.name, ".")+1:]): // P2.offset is a knob of one process
+			hint := usererr.NameHint(w.name, known)
+			return nil, fmt.Errorf("unknown name %q; %sthe names are %s", w.name, hint, strings.Join(known, ", "))
+		}
+		all = append(all, w)
+	}
+	return all, nil
+}
+
+// Grid is what the words of a sweep of the lease model say.
+type Grid struct {
+	Experiment   fencekit.Experiment
+	Axes         []fencekit.Axis // none if nothing varies
+	Options      fencekit.GridOptions
+	Combinations []fencekit.Experiment
+	Idle         []string // see [Idle]
+	Remarks      []string // what was assumed
+
+	own      Own
+	seed     string // it is read last, since its meaning depends on the trials
+	computed []word // the values that are set last, since they may use the others
+}
+
+// Own holds the user's additions to the lease model.
+type Own struct {
+	Postures []lease.Posture // the argument postures can name them, and without it they follow the default ones
+	Params   []string
+}
+
+// GridNames returns the names that the words of any sweep of the lease model can set.
+func GridNames() []string {
+	names := sliceutil.Map(fencekit.Parameters(), func(a fencekit.Parameter) string { return a.Name })
+	return append(names, "trials", "seed", "postures", "params", "versus", "precision", "rows", "end", "sampling")
+}
+
+// PreciseTrials is the default number of trials with a precision, where it is only an upper limit.
+const PreciseTrials = 100_000
+
+// DefaultTrials returns the number of trials for a sweep that gives none. With rare sampling it is 0, which is
+// automatic.
+func DefaultTrials(e *fencekit.Experiment, opt fencekit.GridOptions) int {
+	switch {
+	case e.Sampling == fencekit.RareSampling:
+		return 0
+	case opt.Precision != "":
+		return PreciseTrials
+	}
+	return e.Trials
+}
+
+// ReadGrid reads words that are the flags of fence grid without their dashes. Every file that the sweep depends on is
+// opened by open.
+func ReadGrid(texts []string, open fencekit.Opener) (Grid, error) {
+	return ReadGridOf(fencekit.New(), Own{}, texts, open)
+}
+
+// ReadGridOf is like [ReadGrid], but starts from an experiment that knows the user's parameters.
+func ReadGridOf(e fencekit.Experiment, own Own, texts []string, open fencekit.Opener) (Grid, error) {
+	g := Grid{Experiment: e, own: own, seed: sweep.FormatSeed(e.FirstSeed())}
+	for _, p := range own.Postures {
+		if !strings.Contains(p.Name, "+") { // like the check and the fence, which are defaults only on their own
+			g.Experiment.Postures = append(g.Experiment.Postures, p)
+		}
+	}
+	words, err := cut(texts, append(GridNames(), own.Params...), map[string]string{"posture": "postures"})
+	if err != nil {
+		return g, err
+	}
+	given := func(name string) bool { return slices.ContainsFunc(words, func(w word) bool { return w.name == name }) }
+	p, filed := &g.Experiment.Params, map[string]bool{}
+	for _, w := range words { // the file comes first, wherever it stands
+		if w.name == "params" {
+			if filed, err = BelowFlags(p, w.list, open); err != nil {
+				return g, fmt.Errorf("params: %w", err)
+			}
+		}
+	}
+	rated := Rated(given, filed)
+	for _, w := range words {
+		if err := g.read(w, rated, open); err != nil {
+			return g, err
+		}
+	}
+	var names []string
+	for _, w := range words {
+		names = append(names, w.name)
+	}
+	g.Experiment.ChooseSources(names...)
+	for _, w := range g.computed {
+		ReadFiles(w.name, w.list, open)
+		if err := g.Experiment.Bind(w.name, w.list); err != nil {
+			return g, err
+		}
+	}
+	err = g.combine(given, rated)
+	return g, err
+}
+
+// combine completes the experiment once all words are read, and makes its combinations.
+func (g *Grid) combine(given func(string) bool, rated bool) (err error) {
+	p := &g.Experiment.Params
+	if p.End == lease.EndAuto {
+		p.End = lease.EndFinish
+	}
+	if !given("trials") {
+		g.Experiment.Trials = DefaultTrials(&g.Experiment, g.Options)
+	}
+	if err := g.Experiment.Set("seed", g.seed); err != nil {
+		return err
+	}
+	g.Experiment.PinSeed()
+	pauseVaries := slices.ContainsFunc(g.Axes, func(x fencekit.Axis) bool { return x.Name == "pause" })
+	if rated && !pauseVaries {
+		if err := fencekit.UseRecordedRate(p); err != nil {
+			return err
+		}
+	}
+	if g.Axes == nil {
+		g.Combinations, err = []fencekit.Experiment{g.Experiment}, g.Experiment.Validate()
+	} else {
+		g.Combinations, err = fencekit.Combinations(g.Experiment, g.Axes)
+	}
+	if err != nil {
+		return err
+	}
+	g.Remarks, g.Idle = remarks(g.Combinations), Idle(g.Combinations, given, nil)
+	for i := range g.Combinations { // the sweep checks them together, and each may then be repeated alone
+		g.Combinations[i].Params.AllowUnused()
+	}
+	return nil
+}
+
+// read sets what a word has one value for, and varies what it has several for.
+func (g *Grid) read(w word, rated bool, open fencekit.Opener) (err error) {
+	e := &g.Experiment
+	switch w.name {
+	case "params":
+		return nil
+	case "versus":
+		g.Options.Versus = w.list
+		return NotEmpty(w.name, w.list)
+	case "precision":
+		g.Options.Precision = w.list
+		return NotEmpty(w.name, w.list)
+	case "rows":
+		g.Options.EachTrial = w.list == "trials"
+		if !g.Options.EachTrial && w.list != "means" {
+			return fmt.Errorf("rows = %q: must be trials or means", w.list)
+		}
+		return nil
+	case "sampling":
+		return e.Sampling.UnmarshalText([]byte(w.list))
+	case "end":
+		return e.Set(w.name, w.list)
+	case "postures":
+		e.Postures, err = g.postures(w.list)
+		return err
+	case "trials":
+		e.Trials, err = count(w)
+		return err
+	case "seed":
+		x, err := Axis(w.name, w.list)
+		if err != nil {
+			return err
+		}
+		g.seed = x.Values[0]
+		if len(x.Values) > 1 {
+			g.Axes = append(g.Axes, x)
+		}
+		return nil
+	}
+	if slices.Contains(g.own.Params, w.name) {
+		return g.readOwn(w)
+	}
+	a, err := fencekit.LookupParameter(w.name)
+	if err != nil {
+		return err
+	}
+	x, err := Axis(w.name, w.list)
+	if err != nil {
+		return err
+	}
+	if len(x.Values) == 1 && expr.Contains(x.Values[0]) {
+		g.computed = append(g.computed, word{w.name, x.Values[0]})
+		return nil
+	}
+	if len(x.Values) == 1 {
+		return a.SetWith(&e.Params, x.Values[0], open)
+	}
+	for _, value := range x.Values { // the grid opens them by itself
+		ReadFiles(w.name, value, open)
+	}
+	x.Rated = rated
+	g.Axes = append(g.Axes, x)
+	return nil
+}
+
+// readOwn is read for one of the user's parameters.
+func (g *Grid) readOwn(w word) error {
+	values, err := Knob(w.name, w.list)
+	if len(values) == 1 {
+		g.computed = append(g.computed, word{w.name, values[0]})
+	} else {
+		g.Axes = append(g.Axes, fencekit.Axis{Name: w.name, Values: values})
+	}
+	return err
+}
+
+// postures is like [lease.ParsePostures], but also knows the user's postures.
+func (g *Grid) postures(list string) ([]lease.Posture, error) {
+	all := append(lease.Postures(), g.own.Postures...)
+	return usererr.ChooseList("", "posture", all, func(p lease.Posture) string { return p.Name }, list)
+}
+
+// NotEmpty returns an error if the argument versus or precision has an empty value. The engine would silently ignore
+// such an argument.
+func NotEmpty(name, value string) error {
+	if value != "" {
+		return nil
+	}
+	example := "margin:0s"
+	if name == "precision" {
+		example = "work_destroyed:10%"
+	}
+	return fmt.Errorf("%s needs a value, such as %s", name, example)
+}
+
+func count(w word) (int, error) {
+	n, err := strconv.Atoi(w.list)
+	if err != nil || n < 1 {
+		return 0, fmt.Errorf("%s = %q: must be a single whole number, 1 or more", w.name, w.list)
+	}
+	return n, nil
+}
+
+// remarks returns what is to be said of experiments, each thing once.
+func remarks(all []fencekit.Experiment) (lines []string) {
+	for _, a := range fencekit.Parameters() {
+		for i := range all {
+			lines = append(lines, a.Remarks(&all[i].Params)...)
+		}
+	}
+	return sliceutil.Distinct(lines)
+}
+
+// Costs is what the words of a sweep of a family say.
+type Costs struct {
+	Options protocol.CostOptions
+	Varied  []string // the knobs with several values
+	Set     []string // the others, each as its name and its value
+	Remarks []string // which algorithms are skipped
+	Assumed []string // in reading files
+}
+
+// CostsNames returns the names that [ReadCosts] accepts for a family.
+func CostsNames(f *protocol.Family) []string {
+	knobs := sliceutil.Map(f.AllKnobs(), func(k protocol.Knob) string { return k.Name })
+	return append([]string{"algorithm", "n", "runs", "seed", "rows", "versus"}, knobs...)
+}
+
+// ReadCosts reads words that are the knobs of a family and the flags of fence costs without their dashes. Every file
+// that the sweep depends on is opened by open.
+func ReadCosts(f *protocol.Family, texts []string, open fencekit.Opener) (c Costs, err error) {
+	words, err := cut(texts, CostsNames(f), map[string]string{"algorithms": "algorithm"})
+	if err != nil {
+		return c, err
+	}
+	o := &c.Options
+	o.Runs, o.Judged = Runs, true
+	var set []word
+	seed := "1"
+	named := false // the words name the algorithms one by one
+	for _, w := range words {
+		switch w.name {
+		case "algorithm":
+			o.Algorithms, named = sliceutil.Map(split(w.list), strings.TrimSpace), w.list != "all"
+			if !named {
+				o.Algorithms = f.AlgorithmNames()
+			}
+			err = once(w.name, o.Algorithms)
+		case "n":
+			if o.Settings, err = Sizes(w.list); err == nil {
+				err = once(w.name, sliceutil.Map(o.Settings, func(s protocol.Setting) string { return strconv.Itoa(s.N) }))
+			}
+		case "versus":
+			o.Versus, err = w.list, NotEmpty(w.name, w.list)
+		case "runs":
+			o.Runs, err = count(w)
+		case "seed":
+			seed = w.list
+		case "rows":
+			err = SetRows(o, w.list)
+		default:
+			set = append(set, w)
+		}
+		if err != nil {
+			return c, err
+		}
+	}
+	o.SeedIsFirst = true
+	if o.Seed, err = PositiveSeed(seed, o.Runs); err != nil {
+		return c, err
+	}
+	if o.Settings == nil {
+		o.Settings = protocol.Sizes(Processes)
+		if !slices.ContainsFunc(f.Algorithms, func(a protocol.Algorithm) bool { return a.N == 0 }) {
+			o.Settings = protocol.Sizes(0) // each its own
+		}
+	}
+	for _, w := range set {
+		if err := c.read(w, open); err != nil {
+			return c, err
+		}
+	}
+	if !named {
+		var remark string
+		if o.Algorithms, remark = f.Suited(o.Algorithms, o.Settings); remark != "" {
+			c.Remarks = append(c.Remarks, remark)
+		}
+	}
+	return c, nil
+}
+
+// SetRows sets the kind of rows of a family's costs. [protocol.Family.Costs] checks a value other than runs or means.
+func SetRows(o *protocol.CostOptions, rows string) error {
+	switch rows {
+	case "":
+		return errors.New("rows needs a value, such as runs")
+	case "runs":
+		o.EachRun = true
+	case "means":
+	default:
+		o.Rows = rows
+	}
+	return nil
+}
+
+// Runs is how many runs of a family make a row where words do not say.
+const Runs = 20
+
+// read gives every setting each value of a knob.
+func (c *Costs) read(w word, open fencekit.Opener) error {
+	values, err := Knob(w.name, w.list)
+	if err := errors.Join(err, once(w.name, values)); err != nil {
+		return err
+	}
+	if len(values) > fencekit.MaxGrid/len(c.Options.Settings) {
+		return fmt.Errorf("too many combinations (%d × %d): the limit is %d",
+			len(c.Options.Settings), len(values), fencekit.MaxGrid)
+	}
+	for _, value := range values {
+		c.Assumed = append(c.Assumed, ReadFiles(w.name, value, open)...)
+	}
+	if len(values) > 1 {
+		c.Varied = append(c.Varied, w.name)
+	} else {
+		c.Set = append(c.Set, w.name+" "+values[0])
+	}
+	c.Options.Settings = protocol.Vary(c.Options.Settings, w.name, values...)
+	return nil
+}
+
+// once is an error if a value comes twice, which would give two rows that nothing tells apart.
+func once(name string, values []string) error {
+	seen := map[string]bool{}
+	for _, v := range values {
+		if seen[v] {
+			return fmt.Errorf("%s %s is named twice", name, v)
+		}
+		seen[v] = true
+	}
+	return nil
+}
+
+// Rated says whether a recording of pauses brings its rate along. It does not where a given parameter says how often
+// pauses come, or the parameter file does; but what a file says together with another pause belongs to that pause, and
+// goes with it.
+func Rated(given func(name string) bool, filed map[string]bool) bool {
+	inFile := filed["pause-p"] || filed["pause-rate"]
+	return !given("pause-p") && !given("pause-rate") && (!inFile || given("pause") && filed["pause"])
+}
+
+// BelowFlags is [fencekit.ReadParams] without the rate of a recording, which [Rated] settles once all flags are known.
+func BelowFlags(p *lease.Params, name string, open fencekit.Opener) (map[string]bool, error) {
+	rate := p.PauseRate
+	filed, err := fencekit.ReadParams(p, name, open)
+	if !filed["pause-rate"] {
+		p.PauseRate = rate
+	}
+	if errors.Is(err, fencekit.ErrNoRate) {
+		return filed, nil
+	}
+	return filed, err
+}

@@ -1,0 +1,136 @@
+package leasereport
+
+import (
+	"context"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"fence/fencekit"
+	"fence/fencekit/dist"
+	"fence/fencekit/frame"
+	"fence/fencekit/lease"
+	"fence/internal/experiment/postureinfo"
+	"fence/internal/input/filename"
+	"fence/internal/sliceutil"
+	"fence/internal/textutil"
+	"fence/internal/timetext"
+	"fence/report/document"
+	"fence/report/screens"
+	"fence/report/views"
+)
+
+// isCustom says whether any parameter is not the published one.
+func isCustom(p *lease.Params) bool {
+	published, own := lease.Default(), *p
+	own.Work = p.Work.Of(p.Lease) // a parameter file of version 0.10.0 has the same work as a share
+	differs := func(a fencekit.Parameter) bool { return a.Get(&own) != a.Get(&published) }
+	return slices.ContainsFunc(fencekit.Parameters(), differs)
+}
+
+// summary opens the report: what it comes to, and what was assumed.
+func (r *Report) summary(ctx context.Context) error {
+	e := r.experiment() // so that the counts are those at the top of the page
+	f, err := fencekit.Compare(ctx, e)
+	if err != nil {
+		return err
+	}
+	v, rates := views.Of(f), []string{}
+	for i := range v.Rows() {
+		with := "With " + phraseOf(v, i)
+		if hourly := v.Number("work_destroyed_per_hour", i); v.IsExact("work_destroyed", i) {
+			rates = append(rates, with+", no write can destroy newer work: that zero holds by construction.")
+		} else if hourly == 0 {
+			rates = append(rates,
+				fmt.Sprintf("%s, no write destroyed newer work. "+
+					"From these trials alone, the rate of such writes is at most %s an hour "+
+					"(95 %% confidence).",
+					with,
+					views.Short(v.Number("work_destroyed_per_hour_high", i))))
+		} else {
+			perMillion := math.Round(v.Number("work_destroyed_per_million", i))
+			rates = append(rates, fmt.Sprintf("%s, newer work was destroyed %s times an hour (%s times per million "+
+				"writes).", with, views.Short(hourly), views.Short(perMillion)))
+		}
+	}
+	r.Screen = screens.Of(screens.Compare, f, screens.Setup{Params: &e.Params})
+	says := fmt.Sprintf("%s This rests on %s. %s %s%s", screens.Opening(r.Screen), frame.Counted(e.Trials, "trial"),
+		strings.Join(rates, " "), otherDamage(v), r.assumes())
+	r.Page.Add(document.Section("Summary"), document.Paragraph(says), r.assumptions())
+	r.Brief = document.Of(document.Paragraph(says), views.Damage(f))
+	r.Screen.Body = append(r.Screen.Body, document.Sentences(r.assumes()))
+	return nil
+}
+
+// phraseOf returns the name that a row's posture has in a sentence.
+func phraseOf(v *views.View, row int) string {
+	return postureinfo.Named(v.Plain("posture", row)).Phrase
+}
+
+// otherDamage names the damage that the count of destroyed work leaves out, if there is any.
+func otherDamage(v *views.View) (text string) {
+	var overwritten, lost []string
+	var differs, loses bool
+	for row := range v.Rows() {
+		o, where := outcomeOf(v, row), " with "+phraseOf(v, row)
+		overwritten = append(overwritten, frame.Counted(o.harmful, "time")+where)
+		lost = append(lost, frame.Counted(o.lost, "time")+where)
+		differs = differs || o.harmful != o.destroyed
+		loses = loses || o.lost > 0
+	}
+	runs := frame.Counted(int(v.Number("trials", 0)), "trial")
+	if differs {
+		text += fmt.Sprintf("Tokens repeat here, so that count misses some damage. In %s, newer work is "+
+			"overwritten %s. ", runs, textutil.Join(overwritten, "and"))
+	}
+	if loses {
+		text += fmt.Sprintf("In %s, an update is lost %s. ", runs, textutil.Join(lost, "and"))
+	}
+	return text
+}
+
+// assumptions returns the table of the parameters that have an effect.
+func (r *Report) assumptions() *document.Table {
+	s := &document.Table{Fit: true, Labels: 3, Head: []string{"assumed", "value", "what it is"}}
+	used := r.base
+	used.WarmUp = used.ChosenWarmUp()
+	values := sliceutil.Map(fencekit.Parameters(), func(a fencekit.Parameter) string { return a.Get(&used) })
+	for i, a := range fencekit.Parameters() {
+		if a.Name == "warm-up" && used.WarmUp == 0 {
+			continue
+		}
+		if why, _ := a.Idle(&r.base); why == "" && !(a.Name == "pause-p" && r.base.PauseRate > 0) { // which replaces it
+			if a.Name == "horizon" && r.base.End == lease.EndCut {
+				a.Meaning = "end of a trial; attempts that end later are not counted"
+			}
+			s.Rows = append(s.Rows, []string{a.Name, filename.RecordedIn(values[i], values...), a.Meaning})
+		}
+	}
+	return s
+}
+
+// assumes names the assumptions that decide most.
+func (r *Report) assumes() string {
+	p := &r.base
+	pauses := fmt.Sprintf("the client pauses in %s %% of its attempts. A pause lasts %s",
+		views.Short(math.Round(1000*p.PauseP)/10),
+		extent(p.Pause))
+	if p.PauseRate > 0 {
+		pauses = fmt.Sprintf("a client is paused %s times per second of running time, for %s", views.Short(p.PauseRate),
+			extent(p.Pause))
+	}
+	if p.Sources&lease.Pauses == 0 {
+		pauses = "nothing is paused"
+	}
+	return fmt.Sprintf("These figures assume that %s. The work takes %s, and no lease is renewed. If your system "+
+		"renews its leases, or you have recorded its pauses, run \"fence advise\".", pauses, extent(p.Work.Of(p.Lease)))
+}
+
+// extent says how long something takes: from the shortest to the longest where both are bounded.
+func extent(d dist.Dist) string {
+	if d.Max() > lease.Longest {
+		return d.String()
+	}
+	return timetext.Exact(d.Min()) + " to " + timetext.Exact(d.Max())
+}

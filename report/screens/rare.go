@@ -1,0 +1,83 @@
+package screens
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"fence/fencekit/frame"
+	"fence/internal/colname"
+	"fence/internal/display"
+	"fence/internal/experiment/rareresult"
+	"fence/internal/ratetext"
+	"fence/internal/sliceutil"
+	"fence/report/document"
+	"fence/report/views"
+)
+
+// Rare is the screen of compare, margin and grid with rare sampling. It shows the yearly rate of each kind of damage.
+func Rare(f frame.Frame, answer views.RareAnswer, setup Setup) *document.Brief {
+	t := table{View: views.Of(f), damage: damage{column: answer.Harms[0].String()}}
+	var b *document.Brief
+	switch {
+	case setup.Versus:
+		b = measureOf(t, setup).versusScreen()
+	case setup.Measure != "":
+		b = measureOf(t, setup).screen()
+	default:
+		b = &document.Brief{Answer: answer.Sentences[0], Detail: strings.Join(answer.Sentences[1:], " "),
+			Body: t.rareRates(answer, setup.Axes)}
+	}
+	b.Body = append(b.Body, document.Glossary("The rates are for one lock."))
+	b.Ran = cmp.Or(setup.Ran, f.Caption())
+	b.More = "--all adds rates per write, and shows how to plot an example."
+	return b
+}
+
+// rareRates returns the table of yearly rates and its glossary. Only the first kind of damage has intervals.
+func (t table) rareRates(answer views.RareAnswer, axes []string) []document.Block {
+	listing := t.labelled(axes)
+	listing.Keep = []int{answer.Row}
+	addColumn(listing, document.Column{Head: "aborted", Optional: true}, t.Having(),
+		func(i int) document.Cell { return document.Cell{Text: percent(t.Number("abort_pct", i))} })
+	var meanings []string
+	for n, k := range answer.Harms {
+		listing.Columns = append(listing.Columns,
+			document.Column{Head: twoLines(colname.InLease(k.String())) + "\nper year"})
+		if n == 0 {
+			listing.Columns = append(listing.Columns, document.Column{Head: "95 %", Optional: true})
+		}
+		rates := sliceutil.Map(t.Having(), func(i int) rareresult.Rate { return rareresult.RateOf(t.Frame, k, i) })
+		write := ratetext.Number
+		isTiny := func(r rareresult.Rate) bool { return r.PerYear.High > 0 && r.PerYear.High < 0.001 }
+		if slices.ContainsFunc(rates, isTiny) {
+			write = ratetext.Scientific
+		}
+		for i, rate := range rates {
+			cells, meaning := yearlyCells(rate, write)
+			if n > 0 {
+				cells = []document.Cell{{Text: cells[0].Text}}
+			}
+			listing.Rows[i] = append(listing.Rows[i], cells...)
+			meanings = append(meanings, meaning)
+		}
+	}
+	return []document.Block{listing, document.Glossary(sliceutil.Distinct(meanings)...)}
+}
+
+// yearlyCells returns a yearly rate and its interval. If a word takes their place, it also explains the word.
+func yearlyCells(r rareresult.Rate, write func(float64) string) (cells []document.Cell, meaning string) {
+	text := "-"
+	switch {
+	case r.IsPrevented():
+		text = "prevented"
+	case r.IsImpossible() && !r.IsBeyondRecording():
+		text, meaning = "impossible", `"Impossible" holds only for the faults in the model.`
+	case r.IsFirm():
+		return estimateCells(r.PerYear, write), ""
+	case r.IsKnown():
+		text = "at most " + write(ratetext.RoundUp(r.PerYear.High))
+		meaning = `"At most" marks a 95 % upper bound, for events that were too rare to estimate.`
+	}
+	return []document.Cell{{Text: text, Style: display.Bold}, {}}, meaning
+}
