@@ -6,5 +6,5 @@ import "embed"
 // distinguish builds. It cannot use the files on disk, which may have been edited or removed since the build.
 //
 //go:embed go.mod fencekit/*.go fencekit/*/*.go fencekit/*/*/*.go fencekit/audit/*.txt
-//go:embed internal/*/*.go internal/input/*/*.go internal/notebook/*/*.go internal/experiment/*/*.go
+//go:embed internal/*/*.go internal/input/*/*.go internal/notebook/*/*.go
 var Engine embed.FS

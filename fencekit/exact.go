@@ -7,7 +7,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
-	"fence/internal/experiment/postureinfo"
 )
 
 // A setup is what a row of results ran.
@@ -27,17 +26,17 @@ func (e *Experiment) exactZeros() func(setup, lease.Counter) bool {
 	case parts.Draw == nil:
 		return func(s setup, k lease.Counter) bool {
 			p := &s.experiment.Params
-			return postureinfo.Prevents(s.protection, p, k) || s.cannotOccur(k)
+			return s.protection.Prevents(p, k) || s.cannotOccur(k)
 		}
 	case e.replay != nil && parts.Draw(&e.Params, e.Seed).Params == &e.Params:
 		return func(s setup, k lease.Counter) bool {
-			return postureinfo.Prevents(s.protection, &s.experiment.Params, k)
+			return s.protection.Prevents(&s.experiment.Params, k)
 		}
 	}
 	// A replaced Draw may return a schedule with any parameters.
 	worst := lease.Params{Failover: lease.Lossy, Release: lease.Uncompared, ReadModifyWrite: true,
 		Fence: lease.OnWrites}
-	return func(s setup, k lease.Counter) bool { return postureinfo.Prevents(s.protection, &worst, k) }
+	return func(s setup, k lease.Counter) bool { return s.protection.Prevents(&worst, k) }
 }
 
 // cannotOccur reports whether the numbers of clients and writes rule out a counter. That holds only for a schedule

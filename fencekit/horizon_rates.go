@@ -8,7 +8,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/interval"
 	"fence/fencekit/lease"
-	"fence/internal/experiment/postureinfo"
 	"fence/internal/sliceutil"
 )
 
@@ -53,7 +52,7 @@ func (r *row) uncounted(k lease.Counter) float64 {
 
 // uncounted returns the most events of a counter that some unfinished holds could cause. Upper limits include them.
 func uncounted(holds float64, posture lease.Posture, p *lease.Params, k lease.Counter) float64 {
-	if k == lease.Grants || k == lease.Attempts || k == lease.Sent || postureinfo.Prevents(posture, p, k) {
+	if k == lease.Grants || k == lease.Attempts || k == lease.Sent || posture.Prevents(p, k) {
 		return 0
 	}
 	return float64(holds * float64(p.Writes))

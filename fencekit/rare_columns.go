@@ -9,7 +9,6 @@ import (
 	"fence/fencekit/internal/hits"
 	"fence/fencekit/interval"
 	"fence/fencekit/lease"
-	"fence/internal/experiment/postureinfo"
 	"fence/internal/input/duration"
 )
 
@@ -181,7 +180,7 @@ func diagnostics(rows []row, metrics []string) (columns []frame.Column) {
 func weightedAnswers(rows []row) []string {
 	names := []string{"abort_pct"}
 	for _, k := range harm {
-		possible := func(r row) bool { return !postureinfo.Prevents(r.weighted.posture, r.weighted.params, k) }
+		possible := func(r row) bool { return !r.weighted.posture.Prevents(r.weighted.params, k) }
 		if k == lease.WorkDestroyed || k != lease.UnlockedApplied && slices.ContainsFunc(rows, possible) {
 			name := k.String()
 			names = append(names, name+"_per_write", name+"_per_year", name+"_per_year_high", name+"_basis",

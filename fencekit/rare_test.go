@@ -9,7 +9,6 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/experiment/postureinfo"
 	"fence/internal/testenv"
 )
 
@@ -189,7 +188,7 @@ func TestPreventedEventsNeverHappen(t *testing.T) {
 				for k, n := range counts {
 					p := lease.Postures()[i]
 					happened[k] = happened[k] || n > 0
-					if n > 0 && postureinfo.Prevents(p, &e.Params, lease.Counter(k)) {
+					if n > 0 && p.Prevents(&e.Params, lease.Counter(k)) {
 						t.Fatalf("%v, seed %d: %s has %v = %d", settings, seed, p.Name, lease.Counter(k), n)
 					}
 				}

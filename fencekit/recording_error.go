@@ -4,13 +4,13 @@ import (
 	"context"
 	"math"
 	"slices"
+	"time"
 
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/internal/recorded"
 	"fence/fencekit/lease"
-	"fence/internal/experiment/tailcaveat"
 	"fence/internal/sliceutil"
 	"fence/internal/sweep"
 )
@@ -35,7 +35,7 @@ func (e *Experiment) recordings() []recorded.Use {
 	if e.replay != nil {
 		return nil
 	}
-	return tailcaveat.Recordings(&e.Params)
+	return listRecordings(&e.Params)
 }
 
 // inRun returns the experiment as an extra run has it. It keeps the chosen warm-up.
@@ -247,4 +247,46 @@ func (e *Experiment) withDriftRecordings(ctx context.Context, f frame.Frame, kin
 	f = f.WithNotes(func(i int) []frame.Note { return recorded.Notes(uses[of[i].combination]) })
 	return newPlan(all, e.Trials).WidenTable(f, e.Trials, tableOf,
 		func(_ frame.Column, i int) bool { return uses[of[i].combination] != nil })
+}
+
+// ListRecorded returns what each recording holds that the trials draw from, such as "pause".
+func ListRecorded(p *lease.Params) []string {
+	return sliceutil.Map(listRecordings(p), func(u recorded.Use) string { return u.Noun })
+}
+
+// probedHolds is the share of a probe's holds that get an added value.
+const probedHolds = 0.05
+
+// listRecordings returns the recordings that the trials of the lease model draw from.
+func listRecordings(p *lease.Params) (uses []recorded.Use) {
+	add := func(isOn bool, d dist.Dist, noun string, perHold func() float64) {
+		if !isOn {
+			return
+		}
+		for _, r := range d.Recordings() {
+			// In this time the lease ends, and a rival takes the lock and writes.
+			overtaken := 2 * min(p.Lease.Seconds()+p.MeanTurn(p.Horizon), lease.Longest.Seconds())
+			u := recorded.Use{Recording: r, Noun: noun, Lease: p.Lease, Harmful: time.Duration(overtaken * 1e9)}
+			if perHold != nil {
+				u.Share = probedHolds / perHold()
+			}
+			uses = append(uses, u)
+		}
+	}
+	writes := func() float64 { return float64(p.Writes) }
+	hasSteps := p.Sources&lease.Steps != 0 && p.Clock == lease.Wall
+	add(p.Sources&lease.Pauses != 0 && p.PauseP+p.PauseRate > 0, p.Pause, "pause", func() float64 {
+		if p.PauseRate > 0 {
+			return p.PauseRate * p.Work.Of(p.Lease).MeanUpTo(p.Horizon).Seconds()
+		}
+		return p.PauseP
+	})
+	add(p.Sources&lease.Delay != 0, p.Wire, "delay", writes)
+	add(p.Sources&lease.Delay == 0, p.WireOff, "delay", writes)
+	add(hasSteps, p.Step, "clock step", func() float64 { return p.Lease.Seconds() / p.StepEvery.Mean().Seconds() })
+	add(true, p.Work, "work time", func() float64 { return 1 })
+	add(true, p.Think, "think time", nil)
+	add(hasSteps, p.StepEvery, "interval", nil)
+	add(p.Failover == lease.Lossy, p.FailoverEvery, "interval", nil)
+	return uses
 }

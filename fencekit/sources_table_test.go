@@ -6,11 +6,10 @@ import (
 	"testing"
 
 	"fence/fencekit/lease"
-	"fence/internal/faultsource"
 )
 
 func TestParametersOfASourceAreIdleWithoutIt(t *testing.T) {
-	for _, source := range faultsource.All {
+	for _, source := range lease.Faults() {
 		for _, name := range source.Parameters {
 			a, err := LookupParameter(name)
 			if err != nil {
@@ -18,8 +17,8 @@ func TestParametersOfASourceAreIdleWithoutIt(t *testing.T) {
 				continue
 			}
 			on, off := lease.Default(), lease.Default()
-			on.Sources = lease.Sources(source.Bit)
-			off.Sources = lease.Sources(faultsource.Bits() &^ source.Bit)
+			on.Sources = source.Source
+			off.Sources = (1<<len(lease.Faults()) - 1) &^ source.Source
 			if why, _ := a.Idle(&on); why != "" {
 				t.Errorf("%s is idle with its source on: %s", name, why)
 			}

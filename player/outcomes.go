@@ -5,7 +5,6 @@ import (
 
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/postureinfo"
 )
 
 // An outcome is what a race's write comes to under one posture, at the margin From of the dial and above.
@@ -56,17 +55,14 @@ func (r *race) wordingOf(run *raceRun, posture lease.Posture) wording {
 		return wording{label: "not written in this picture"}
 	}
 	w := run.write
-	words, rule := wordings[w.Outcome()], postureinfo.RuleNamed(posture.Name)
+	words := wordings[w.Outcome()]
 	switch {
 	case w.IsRefused:
 		if !w.IsLive && w.Under.Early { // the refusal is right, although the client could not know
 			words = wordings[trace.LateRefused]
 			words.title = "The lock was lost. The fence refused the write."
 		}
-		if rule.Refusal == nil { // a changed model has refused it
-			break
-		}
-		if why := rule.Refusal(w.TokenNumber, w.Highest); why.ByToken {
+		if why := posture.Rule.Refusal(w.TokenNumber, w.Highest); why.ByToken {
 			words.label, words.sentence = words.label+": "+why.Label, words.sentence+", as "+why.Label
 		}
 	case w.MeetsSameToken:
@@ -78,7 +74,7 @@ func (r *race) wordingOf(run *raceRun, posture lease.Posture) wording {
 		words.title = "A lower token overwrote a higher one."
 	case !w.IsLive && w.Under.Early:
 		words.title = wordings[trace.NewerOverwritten].title
-	case w.Outcome() == trace.Unlocked && rule.Refusal != nil:
+	case w.Outcome() == trace.Unlocked && posture.Rule != lease.Always:
 		words.title = "The lock expired. The fence let the write through."
 	}
 	return words

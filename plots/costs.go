@@ -55,8 +55,8 @@ func (o Costs) Figure(f frame.Frame) (*Figure, error) {
 		o.Measure = measures[max(0, slices.IndexFunc(measures, hasValues))]
 	}
 	at, n := slices.Index(names, o.Measure), slices.Index(names, "n")
-	if at < 0 || n < 0 || n > slices.Index(names, append(measures, "")[0]) || !t.has(o.Measure+formulaOf) ||
-		!t.has("algorithm") {
+	if at < 0 || n < 0 || n > slices.Index(names, append(measures, "")[0]) || !t.f.Has(o.Measure+formulaOf) ||
+		!t.f.Has("algorithm") {
 		t.fail("measure %q: must be a cost column of a table of algorithm costs: %s",
 			o.Measure, strings.Join(measures, ", "))
 		return nil, t.err()
@@ -122,7 +122,7 @@ func (t *table) isNumber(name string) bool {
 
 // optional returns a column of numbers, or zeros if the frame lacks it.
 func (t *table) optional(name string) []float64 {
-	if !t.has(name) {
+	if !t.f.Has(name) {
 		return make([]float64, t.f.Rows())
 	}
 	return t.raw(name)

@@ -11,8 +11,8 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/colname"
-	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
@@ -47,10 +47,10 @@ func (d costsData) legend(pl *chart.Plot) (l chart.Legend) {
 		l.Add(noEvent, chart.LimitThumb(p.Muted))
 	}
 	if d.hasDiamonds(y.Log) {
-		l.Add(rowinfo.NoneSeen, chart.UnseenThumb(p.Muted))
+		l.Add(evidence.NoneSeen, chart.UnseenThumb(p.Muted))
 	}
 	if d.gaps() != nil {
-		l.Add(rowinfo.NoValue, chart.GapThumb(Style{Color: p.Muted, Shape: gapShapes[0]}))
+		l.Add(evidence.NoValue, chart.GapThumb(Style{Color: p.Muted, Shape: gapShapes[0]}))
 	}
 	if trouble := d.trouble(); trouble != "" {
 		l.Add("some runs "+trouble, chart.RingThumb)

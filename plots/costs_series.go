@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
-	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
@@ -73,7 +72,7 @@ func (o Costs) read(t *table, others []string) costsData {
 				s.gaps = append(s.gaps, xs[i])
 				continue
 			}
-			unseen := rowinfo.SawNoEvent(measure, ys[i], lows[i], highs[i])
+			unseen := measure.SawNoEvent(ys[i], lows[i], highs[i])
 			q := costPoint{xs[i], ys[i], lows[i], highs[i], formulas[i], hung[i] > 0, unfinished[i] > 0, unseen}
 			s.points = append(s.points, q)
 			if noTexts == nil && !math.IsNaN(formulas[i]) {

@@ -5,14 +5,14 @@ import (
 	"math"
 	"slices"
 
-	"fence/internal/experiment/rowinfo"
+	"fence/fencekit/frame/evidence"
 	"fence/plots/internal/chart"
 )
 
 // findStepEnds returns where the step of each row ends. Unless the frame says so, that is at the next X of its series,
 // and the last step is as wide as the one before it.
 func (d *curvesData) findStepEnds(t *table) []float64 {
-	if c, err := t.f.Column(rowinfo.StepEnds(t.f, d.o.X)); err == nil {
+	if c, err := t.f.Column(evidence.StepEnds(t.f, d.o.X)); err == nil {
 		if ends := chart.Finite(c.Floats()); len(ends) == len(d.xs) {
 			return ends
 		}

@@ -10,7 +10,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
 	"fence/internal/colname"
-	"fence/internal/experiment/rowinfo"
 	"fence/internal/textutil"
 	"fence/internal/usererr"
 	"fence/plots/internal/canvas"
@@ -45,12 +44,6 @@ func (t *table) fail(format string, values ...any) {
 
 // err returns everything that is wrong, at once.
 func (t *table) err() error { return errors.Join(t.errs...) }
-
-// has reports whether the frame has a column.
-func (t *table) has(name string) bool {
-	_, err := t.f.Column(name)
-	return err == nil
-}
 
 // set reports whether columns that a chart cannot do without are named, given as pairs of a field and its value.
 func (t *table) set(fields ...string) bool {
@@ -143,7 +136,7 @@ func (t *table) texts(name string) []string {
 // _high if both are there. It returns nil where there are none, NaN for a limit that is missing.
 func (t *table) limits(of, low, high string, values []float64) (lows, highs []float64) {
 	if low == "" && high == "" {
-		if !t.has(of+"_low") || !t.has(of+"_high") {
+		if !t.f.Has(of+"_low") || !t.f.Has(of+"_high") {
 			return nil, nil
 		}
 		low, high = of+"_low", of+"_high"
@@ -187,7 +180,7 @@ func (t *table) loggable(name string, log bool, values []float64) {
 func inWords(f frame.Frame, column string) string {
 	words, _ := colname.Split(colname.InLease(column))
 	if c, err := f.Column(column); err == nil {
-		words = rowinfo.LabelOf(c).Words
+		words = c.Heading().Words
 	}
 	return canvas.Literal(words)
 }
@@ -205,7 +198,7 @@ func Label(f frame.Frame, column string) string {
 	if err != nil {
 		return canvas.Literal(column)
 	}
-	return canvas.Literal(rowinfo.LabelOf(c).Over(f).String())
+	return canvas.Literal(c.Heading().Over(f).String())
 }
 
 // counted writes a number of things whose plural ends in s.

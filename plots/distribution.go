@@ -9,7 +9,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/interval"
-	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
@@ -21,7 +20,7 @@ import (
 type valueGroup struct {
 	series
 	sorted   []float64
-	omission rowinfo.Omission // the rows without a value, which may lie anywhere
+	omission evidence.Omission // the rows without a value, which may lie anywhere
 }
 
 // size returns the number of rows, with or without a value.
@@ -48,15 +47,15 @@ func (t *table) groupsOf(column string, read func(string) []float64, options gro
 	}
 	t.checkGrouping(g, options)
 	var causes []string
-	noun := rowinfo.RowNoun(t.f)
+	noun := evidence.RowNoun(t.f)
 	if slices.ContainsFunc(values, math.IsNaN) {
-		causes = rowinfo.RunCauses(t.f)
+		causes = evidence.RunCauses(t.f)
 	}
 	return g, sliceutil.Map(g.series, func(s series) valueGroup {
 		group := valueGroup{series: s, sorted: sortedValues(chart.Finite(valuesAt(values, s.rows)))}
 		if missing := sliceutil.Where(s.rows, func(row int) bool { return math.IsNaN(values[row]) }); missing != nil {
 			why := sliceutil.Distinct(sliceutil.Map(missing, func(row int) string { return causes[row] }))
-			group.omission = rowinfo.Omission{
+			group.omission = evidence.Omission{
 				Omitted: int64(len(missing)), Total: int64(len(s.rows)), Noun: noun, Causes: why,
 			}
 		}
@@ -81,7 +80,7 @@ func (t *table) telling(by string, pooled bool) string {
 	switch {
 	case by != "" && pooled:
 		t.fail("by = %q and pooled: only one of the two may be given", by)
-	case by == "" && !pooled && t.has(postureColumn) && len(sliceutil.Distinct(t.texts(postureColumn))) > 1:
+	case by == "" && !pooled && t.f.Has(postureColumn) && len(sliceutil.Distinct(t.texts(postureColumn))) > 1:
 		return postureColumn
 	}
 	return by

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
-	"fence/internal/experiment/rowinfo"
+	"fence/fencekit/frame/evidence"
 )
 
 // The oracle fills in the missing values, all below or all above the known ones, and sorts.
@@ -15,7 +15,7 @@ func TestAQuantileRangeIsWhatTheMissingValuesAllow(t *testing.T) {
 	known := []float64{1, 2, 2, 5, 8, 13, 21}
 	for n := range len(known) + 1 {
 		for missing := max(0, 1-n); missing < 9; missing++ {
-			g := valueGroup{sorted: known[:n], omission: rowinfo.Omission{Omitted: int64(missing)}}
+			g := valueGroup{sorted: known[:n], omission: evidence.Omission{Omitted: int64(missing)}}
 			for _, percent := range []int{1, 25, 50, 90, 99} {
 				filled := func(with float64) float64 {
 					all := append(slices.Repeat([]float64{with}, missing), known[:n]...)

@@ -28,7 +28,7 @@ const perTrial = "_per_trial"
 // over trials without an interval is divided by the column trials.
 func (t *table) counter(name string) dotCounter {
 	column := name
-	if t.has(name + perTrial) {
+	if t.f.Has(name + perTrial) {
 		column = name + perTrial
 	}
 	label := inWords(t.f, strings.TrimSuffix(name, perTrial))
@@ -42,12 +42,12 @@ func (t *table) counter(name string) dotCounter {
 	c.unit, c.method = canvas.Literal(colname.Stated(col.Meta.Unit)), canvas.Literal(col.Meta.Method)
 	c.perTrial = strings.HasSuffix(column, perTrial)
 	switch {
-	case t.has(column+"_low") && t.has(column+"_high"):
+	case t.f.Has(column+"_low") && t.f.Has(column+"_high"):
 		lows, highs := t.raw(column+"_low"), t.raw(column+"_high")
 		for i := range min(len(lows), len(highs)) {
 			c.values[i].low, c.values[i].high = lows[i], highs[i]
 		}
-	case t.has("trials") && !strings.Contains(c.unit, "%") && !c.perTrial:
+	case t.f.Has("trials") && !strings.Contains(c.unit, "%") && !c.perTrial:
 		for i, n := range t.numbers("trials") {
 			c.values[i].mean /= n
 		}

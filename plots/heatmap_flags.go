@@ -9,8 +9,8 @@ import (
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
+	"fence/fencekit/frame/evidence"
 	"fence/internal/arith"
-	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
@@ -35,7 +35,7 @@ const noneInCell = "none"
 func (h *heatmap) blankEventless() {
 	for _, row := range sliceutil.Where(h.all(), h.unseen) {
 		h.ys[row] = math.NaN()
-		h.reasons[row] = rowinfo.NoneSeen
+		h.reasons[row] = evidence.NoneSeen
 	}
 }
 
@@ -46,7 +46,7 @@ func (h *heatmap) blank(row int) string {
 		return lowerLimitOnly
 	case h.kind(row, false) != upperLimit:
 		return h.reasons[row]
-	case h.reasons[row] == rowinfo.NoneSeen:
+	case h.reasons[row] == evidence.NoneSeen:
 		return noEvent
 	}
 	return limitOnly
@@ -56,8 +56,8 @@ func (h *heatmap) blank(row int) string {
 func (h *heatmap) findBlanks() {
 	reasons := sliceutil.Where(sliceutil.Map(h.all(), h.blank), func(reason string) bool { return reason != "" })
 	slices.Sort(reasons)
-	if len(h.ys) < h.cellCount() || slices.Contains(reasons, rowinfo.NoValue) {
-		h.blanks = []string{rowinfo.NoValue}
+	if len(h.ys) < h.cellCount() || slices.Contains(reasons, evidence.NoValue) {
+		h.blanks = []string{evidence.NoValue}
 	}
 	h.blanks = sliceutil.Distinct(append(h.blanks, reasons...))
 }
@@ -172,7 +172,7 @@ func (h *heatmap) addFlagKey(pl *chart.Plot) {
 		if reason == noEvent || reason == limitOnly { // the cells may have no space for their own limits
 			rows := sliceutil.Where(h.all(), func(row int) bool { return h.blank(row) == reason })
 			limit := pl.Colors().InUnit(slices.Max(valuesAt(h.highs, rows)))
-			reason = strings.Replace(reason, noEvent, rowinfo.NoneSeen, 1) + ": all " + limitText(limit)
+			reason = strings.Replace(reason, noEvent, evidence.NoneSeen, 1) + ": all " + limitText(limit)
 		}
 		pl.Legend.Add(reason, blankCell(i))
 	}

@@ -29,7 +29,7 @@ const (
 func isWeighted(t *table) bool {
 	return slices.ContainsFunc(t.f.Columns(), func(name string) bool {
 		counter, ok := strings.CutSuffix(name, basisSuffix)
-		return ok && t.has(counter+perWrite)
+		return ok && t.f.Has(counter+perWrite)
 	})
 }
 
@@ -69,7 +69,7 @@ func (q *quantity) estimates() []float64 {
 // readWeighted reads a column in which a row may have limits but no estimate.
 func (d *marginData) readWeighted(q *quantity, name string) {
 	t := d.t
-	if !t.has(name+"_low") || !t.has(name+"_high") {
+	if !t.f.Has(name+"_low") || !t.f.Has(name+"_high") {
 		q.values = t.numbers(name)
 		return
 	}
@@ -92,7 +92,7 @@ func (d *marginData) readWeighted(q *quantity, name string) {
 	counter, _, _ := strings.Cut(name, "_per_")
 	q.perWrite = name == counter+perWrite
 	q.bases = t.bases(name)
-	if perYear := counter + "_per_year"; t.has(perYear + "_high") {
+	if perYear := counter + "_per_year"; t.f.Has(perYear + "_high") {
 		q.yearly, q.yearlyHighs = t.rateRatio(name, perYear), t.raw(perYear+"_high")
 	}
 }
@@ -100,7 +100,7 @@ func (d *marginData) readWeighted(q *quantity, name string) {
 // rateRatio returns the common ratio of two rates of one counter, or 0 if there is none. It compares their upper limits
 // only if no row has an estimate, since the limits of a rate per year are wider by a factor that differs between rows.
 func (t *table) rateRatio(a, b string) float64 {
-	if t.has(a) && t.has(b) && slices.ContainsFunc(t.sparse(b), func(v float64) bool { return v > 0 }) {
+	if t.f.Has(a) && t.f.Has(b) && slices.ContainsFunc(t.sparse(b), func(v float64) bool { return v > 0 }) {
 		return commonRatio(t.sparse(a), t.sparse(b))
 	}
 	return commonRatio(t.raw(a+"_high"), t.raw(b+"_high"))
@@ -123,7 +123,7 @@ func commonRatio(as, bs []float64) float64 {
 // ratesDiffer reports whether the frame has different rates for two counters.
 func (d *marginData) ratesDiffer(a, b lease.Counter) bool {
 	first, second := a.String()+weightedLimit, b.String()+weightedLimit
-	return d.t.has(first) && d.t.has(second) && slices.Compare(d.t.raw(first), d.t.raw(second)) != 0
+	return d.t.f.Has(first) && d.t.f.Has(second) && slices.Compare(d.t.raw(first), d.t.raw(second)) != 0
 }
 
 // weightedHarm returns a counter per attempted write.
@@ -139,7 +139,7 @@ func (d *marginData) weightedHarm(k lease.Counter, what string) *quantity {
 func (d *marginData) weightedDropped() *quantity {
 	q := d.column("Cost:", abortColumn)
 	name := lease.Refused.String() + perWrite
-	if !d.t.has(name) {
+	if !d.t.f.Has(name) {
 		return q
 	}
 	refused := d.column("Cost:", name)

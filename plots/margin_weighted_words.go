@@ -118,7 +118,7 @@ func (d *marginData) yearNote() string {
 		return ""
 	}
 	counter := lease.WorkDestroyed.String()
-	if d.t.has(counter+weightedLimit) && d.t.has(counter+"_per_year_high") {
+	if d.t.f.Has(counter+weightedLimit) && d.t.f.Has(counter+"_per_year_high") {
 		if yearly := d.t.rateRatio(counter+"_per_year", counter+perWrite); yearly > 0 {
 			return "Years are for one lock with " + writesPerHour(yearly/duration.MeanYearHours) + " writes an hour"
 		}
@@ -137,7 +137,7 @@ func writesPerHour(rate float64) string {
 
 // abortsAllNote returns a remark, after a space, if a row does no damage only because it sends next to nothing.
 func (d *marginData) abortsAllNote(row int) string {
-	if !d.t.has(abortColumn) {
+	if !d.t.f.Has(abortColumn) {
 		return ""
 	}
 	switch percent := d.t.sparse(abortColumn)[row]; {

@@ -10,7 +10,7 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/frame"
-	"fence/internal/experiment/rowinfo"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
@@ -68,7 +68,7 @@ func (o Pareto) Figure(f frame.Frame) (*Figure, error) {
 	d.dominated = dominated(d.points)
 	d.interval = t.intervalName(o.Risk)
 	for i, risk := range risks {
-		if d.riskLows != nil && rowinfo.SawNoEvent(frame.Must(f.Column(o.Risk)), risk, d.riskLows[i], d.riskHighs[i]) {
+		if d.riskLows != nil && frame.Must(f.Column(o.Risk)).SawNoEvent(risk, d.riskLows[i], d.riskHighs[i]) {
 			d.unseen = append(d.unseen, i)
 		}
 	}
@@ -88,7 +88,7 @@ func (o Pareto) Figure(f frame.Frame) (*Figure, error) {
 func (o Pareto) withDefaults(t *table) Pareto {
 	o.Cost, o.Label = cmp.Or(o.Cost, abortColumn), cmp.Or(o.Label, marginColumn)
 	o.Risk = cmp.Or(o.Risk, "unlocked_applied_per_trial")
-	if o.By == "" && t.has(postureColumn) {
+	if o.By == "" && t.f.Has(postureColumn) {
 		o.By = postureColumn
 	}
 	o.CostLabel, o.RiskLabel = t.label(o.CostLabel, o.Cost), t.label(o.RiskLabel, o.Risk)
@@ -189,7 +189,7 @@ func (d paretoData) marks(pl *chart.Plot) {
 		pl.Legend.Add("dominated", hollowThumb(Style{Color: p.Ink, Shape: styles[0].Shape}))
 	}
 	if d.unseen != nil {
-		pl.Legend.AddSymbol(rowinfo.NoneSeen, chart.UnseenThumb(keyColor(p, styles)))
+		pl.Legend.AddSymbol(evidence.NoneSeen, chart.UnseenThumb(keyColor(p, styles)))
 	}
 	if d.interval != "" {
 		pl.Legend.Add(d.interval, crossThumb)
@@ -204,7 +204,7 @@ func (d paretoData) isUnseen(row int) bool {
 // risk returns the risk of a row for a sentence.
 func (d paretoData) risk(a chart.Axis, row int) string {
 	if d.isUnseen(row) {
-		return rowinfo.NoneSeen
+		return evidence.NoneSeen
 	}
 	return a.Prose(d.points[row].Y)
 }

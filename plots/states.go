@@ -19,7 +19,7 @@ import (
 
 // addStates moves each row to the panels of its state, if the frame has states.
 func (t *table) addStates(grid *chart.Facets, panels []int) {
-	if !t.has(sliderhtml.StateColumn) {
+	if !t.f.Has(sliderhtml.StateColumn) {
 		return
 	}
 	for i, state := range t.numbers(sliderhtml.StateColumn) {

@@ -11,7 +11,7 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"fence/fencekit/frame"
-	"fence/internal/experiment/rowinfo"
+	"fence/internal/colname"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
 )
@@ -71,10 +71,10 @@ func (t *table) withStyles(s *Styles) *table {
 		return t
 	}
 	t.legendTitle = s.LegendTitle
-	t.categories = sliceutil.Map(s.Categories, rowinfo.ColumnKey)
+	t.categories = sliceutil.Map(s.Categories, colname.Key)
 	given := styleSheet(slices.Clone(s.Values))
 	for i, v := range given {
-		given[i].Column = strings.Join(sliceutil.Map(strings.Split(v.Column, "\n"), rowinfo.ColumnKey), "\n")
+		given[i].Column = strings.Join(sliceutil.Map(strings.Split(v.Column, "\n"), colname.Key), "\n")
 		if err := v.Check(); err != nil {
 			t.fail("%w", err)
 		}
@@ -94,7 +94,7 @@ func (t *table) withStyles(s *Styles) *table {
 func (t *table) isAmbiguous(v ValueStyle) bool {
 	hasColumn, isElsewhere := false, false
 	for _, name := range t.f.Columns() {
-		if rowinfo.ColumnKey(name) == v.Column {
+		if colname.Key(name) == v.Column {
 			hasColumn = true
 		} else if t.isNames(name) {
 			cells, _ := frame.Col[string](t.f, name) // nil for truth values
@@ -131,7 +131,7 @@ func (s styleSheet) namesIn(column string) map[string]string {
 
 // identify returns the value of some columns for each distinct name, given the name of each row.
 func (t *table) identify(names []string, columns ...string) (series []ValueStyle) {
-	column, values := rowinfo.CombinedKeys(t.f, columns...)
+	column, values := t.f.CombinedKeys(columns...)
 	seen := map[string]bool{}
 	for row, name := range names {
 		if !seen[name] {
@@ -149,7 +149,7 @@ func (t *table) renamed(defaults []string, columns ...string) []string {
 	if t.sheet == nil {
 		return defaults
 	}
-	column, values := rowinfo.CombinedKeys(t.f, columns...)
+	column, values := t.f.CombinedKeys(columns...)
 	given := t.sheet.namesIn(column)
 	names := make([]string, len(defaults))
 	owner, isShared := map[string]string{}, map[string]bool{}
@@ -168,7 +168,7 @@ func (t *table) renamed(defaults []string, columns ...string) []string {
 }
 
 func (t *table) isCategory(column string) bool {
-	return slices.Contains(t.categories, rowinfo.ColumnKey(column))
+	return slices.Contains(t.categories, colname.Key(column))
 }
 
 func keysOf(series []ValueStyle) []string {
@@ -181,7 +181,7 @@ func (t *table) soleValues(panels []int) map[int]ValueStyle {
 	var common map[int]ValueStyle
 	for _, column := range t.f.Columns() {
 		isListed := slices.ContainsFunc(t.sheet, func(v ValueStyle) bool {
-			return v.Value != "" && v.Column == rowinfo.ColumnKey(column)
+			return v.Value != "" && v.Column == colname.Key(column)
 		})
 		if !isListed && column != postureColumn {
 			continue
@@ -200,7 +200,7 @@ func (t *table) soleValues(panels []int) map[int]ValueStyle {
 
 // valueByPanel returns the value of a column in each panel, or nil if a panel has several.
 func (t *table) valueByPanel(name string, panels []int) map[int]ValueStyle {
-	column, values := rowinfo.CombinedKeys(t.f, name)
+	column, values := t.f.CombinedKeys(name)
 	byPanel := map[int]ValueStyle{}
 	for row, value := range values {
 		known, ok := byPanel[panels[row]]

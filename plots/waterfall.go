@@ -8,7 +8,6 @@ import (
 
 	"fence/fencekit/captions"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/spantree"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/internal/timetext"
@@ -22,9 +21,9 @@ const mostSpans = 50
 // links. The title says which clocks are behind and how many calls failed. Of more than 50 spans it shows 50, from the
 // first trace that has a failure. A log without spans is an error.
 func Waterfall(l *trace.Log) (*Figure, error) {
-	var all []*spantree.Span
+	var all []*trace.Operation
 	if l != nil {
-		all = spantree.Of(l)
+		all = l.Operations()
 	}
 	if all == nil {
 		return nil, pkg.In("waterfall").Errorf("the log has no spans; read a trace with package spans")
@@ -41,14 +40,14 @@ func Waterfall(l *trace.Log) (*Figure, error) {
 
 // waterfall holds the spans that are drawn.
 type waterfall struct {
-	rows     []*spantree.Span
-	failure  *spantree.Span // the first, which is drawn in vermilion
+	rows     []*trace.Operation
+	failure  *trace.Operation // the first, which is drawn in vermilion
 	from, to time.Duration
 }
 
-func newWaterfall(all []*spantree.Span) *waterfall {
+func newWaterfall(all []*trace.Operation) *waterfall {
 	w := &waterfall{rows: all}
-	failure := slices.IndexFunc(all, func(s *spantree.Span) bool { return s.Failed })
+	failure := slices.IndexFunc(all, func(s *trace.Operation) bool { return s.Failed })
 	if failure >= 0 {
 		w.failure = all[failure]
 	}
@@ -67,7 +66,7 @@ func newWaterfall(all []*spantree.Span) *waterfall {
 }
 
 // waterfallTitle says which clocks are behind and how many calls failed, or else how long the first span took.
-func waterfallTitle(h trace.Header, all []*spantree.Span) string {
+func waterfallTitle(h trace.Header, all []*trace.Operation) string {
 	var params struct {
 		Shifts []struct {
 			Service string
@@ -85,7 +84,7 @@ func waterfallTitle(h trace.Header, all []*spantree.Span) string {
 		findings = append(findings, "the clock of "+canvas.Literal(canvas.Clip(shift.Service, 40))+" is about "+
 			timetext.Short(time.Duration(shift.Ms*1e6))+" behind")
 	}
-	if n := sliceutil.Count(all, func(s *spantree.Span) bool { return s.Failed }); n > 1 {
+	if n := sliceutil.Count(all, func(s *trace.Operation) bool { return s.Failed }); n > 1 {
 		findings = append(findings, counted(n, "call")+" failed")
 	} else if n == 1 {
 		findings = append(findings, "one call failed")
@@ -120,7 +119,7 @@ func (w *waterfall) note(h trace.Header, spans int) string {
 }
 
 func (w *waterfall) alt() string {
-	parts := sliceutil.Map(w.rows, func(s *spantree.Span) string {
+	parts := sliceutil.Map(w.rows, func(s *trace.Operation) string {
 		text := "The span “" + s.Name + "” in " + s.Service
 		if s.Untimed {
 			text += " has no known time"

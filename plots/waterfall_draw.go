@@ -7,7 +7,7 @@ import (
 	"gonum.org/v1/plot/text"
 	"gonum.org/v1/plot/vg"
 
-	"fence/internal/experiment/spantree"
+	"fence/fencekit/trace"
 	"fence/internal/timetext"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
@@ -24,14 +24,14 @@ type waterfallLayout struct {
 	services, bars vg.Length // where these columns begin
 	width          vg.Length
 	shallowest     int
-	drawn          map[*spantree.Span]vg.Rectangle // the bars so far
+	drawn          map[*trace.Operation]vg.Rectangle // the bars so far
 }
 
 // body implements chart.Rows.
 func (w *waterfall) body(p *canvas.Renderer, width vg.Length) (rows []chart.Row) {
-	l := &waterfallLayout{waterfall: w, p: p, width: width, drawn: map[*spantree.Span]vg.Rectangle{}}
+	l := &waterfallLayout{waterfall: w, p: p, width: width, drawn: map[*trace.Operation]vg.Rectangle{}}
 	em, plain := p.TickSize, p.TextStyle(p.TickSize, p.Ink)
-	l.shallowest = slices.MinFunc(w.rows, func(a, b *spantree.Span) int { return a.Depth - b.Depth }).Depth
+	l.shallowest = slices.MinFunc(w.rows, func(a, b *trace.Operation) int { return a.Depth - b.Depth }).Depth
 	var services vg.Length
 	for _, s := range w.rows {
 		l.services = max(l.services, l.indent(s)+plain.Width(s.Label()))
@@ -53,7 +53,7 @@ func (w *waterfall) body(p *canvas.Renderer, width vg.Length) (rows []chart.Row)
 	return append(rows, chart.Row{Height: 0.8 * em, Draw: l.drawLinks}, chart.Row{Height: 1.3 * em, Draw: l.drawAxis})
 }
 
-func (l *waterfallLayout) indent(s *spantree.Span) vg.Length {
+func (l *waterfallLayout) indent(s *trace.Operation) vg.Length {
 	return min(0.6*l.p.TickSize*vg.Length(s.Depth-l.shallowest), 0.18*l.width)
 }
 
@@ -61,7 +61,7 @@ func (l *waterfallLayout) x(at time.Duration) vg.Length {
 	return l.bars + (l.width-l.bars-1)*vg.Length(float64(at-l.from)/float64(max(l.to-l.from, 1)))
 }
 
-func (l *waterfallLayout) drawSpan(strip chart.Strip, s *spantree.Span, firstMoved bool) {
+func (l *waterfallLayout) drawSpan(strip chart.Strip, s *trace.Operation, firstMoved bool) {
 	p, em := l.p, l.p.TickSize
 	name, muted := p.TextStyle(em, p.Ink), p.TextStyle(em, p.Muted)
 	strip.Text(name, l.indent(s), canvas.Left, canvas.Elide(name, s.Label(), l.services-l.indent(s)-0.5*em))

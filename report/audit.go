@@ -10,7 +10,6 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
-	"fence/internal/digest"
 	"fence/internal/label"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -90,7 +89,7 @@ func withAnswer(title []document.Part, answer document.Part, above bool) []docum
 }
 
 // openWith replaces the first paragraph of a story by the opening of its digest.
-func openWith(summary *digest.Digest, lines document.Lines) document.Lines {
+func openWith(summary *audit.Digest, lines document.Lines) document.Lines {
 	return slices.Concat(document.Lines(summary.Opening), lines[1:])
 }
 

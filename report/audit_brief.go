@@ -7,7 +7,6 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
-	"fence/internal/digest"
 	"fence/internal/sliceutil"
 	"fence/report/document"
 	"fence/report/views"
@@ -38,7 +37,7 @@ func (t telling) brief(last ...string) []document.Part {
 			[]document.Part{append(document.Lines{t.numbered(cases[0]) + ", above, is the worst."}, others...)})
 	}
 	if lines := parts[0].(document.Lines); len(cases) > 0 {
-		parts[0] = openWith(digest.Of(t.Story), lines)
+		parts[0] = openWith(&t.Story.Digest, lines)
 	} else {
 		answer, detail := views.AuditAnswer(t.Story)
 		if detail != "" && t.Report.Unless == "" { // the summary states that condition

@@ -88,7 +88,7 @@ func (t election) briefly(source, command string) *document.Document {
 	limits := t.limits()
 	compose := func(others document.Lines, terms []document.Part, more string) *document.Document {
 		end := []document.Part{t.verdict(), slices.Concat(limits, document.Lines{source + more, command})}
-		end = append(end, t.advise(digest.Of(t.Story).Closing)...)
+		end = append(end, t.advise(t.Story.Digest.Closing)...)
 		if doubts == nil {
 			return document.Of(slices.Concat(parts, []document.Part{others}, terms, end)...)
 		}
@@ -159,7 +159,7 @@ func (t election) otherTroubles(worst []*leaders.Change) document.Lines {
 
 // withDigest makes some lines begin with the answer of the screen.
 func (t election) withDigest(lines document.Lines) document.Lines {
-	return openWith(digest.Of(t.Story), lines)
+	return openWith(&t.Story.Digest, lines)
 }
 
 // opening is the answer and the doubts.
@@ -213,7 +213,7 @@ func (t election) postMortem(number int) ([]document.Part, error) {
 	if err != nil {
 		return nil, err
 	}
-	lead := digest.Of(t.Story).Answer
+	lead := t.Story.Digest.Answer
 	f.Title = "" // as text it wraps and can be copied
 	f.Caption = "Each host has a lane, and each dot is a line of its log."
 	changes := t.Worst(mostChanges)
@@ -242,7 +242,7 @@ func (t election) everything(changes []*leaders.Change, mostRows int) (parts []d
 		parts = append(append(parts, document.Heading("Who led when")), t.terms(mostRows, changes)...)
 	}
 	parts = append(parts, document.Heading("Verdict and limits"), t.verdict(), t.limits())
-	return append(parts, t.advise(digest.Of(t.Story).Closing)...)
+	return append(parts, t.advise(t.Story.Digest.Closing)...)
 }
 
 // change tells what happened and why, by the lines that show it.
@@ -254,7 +254,7 @@ func (t election) change(c *leaders.Change, quote func(string) string) []documen
 	})
 	parts := []document.Part{document.Lines{c.Headline, "Cause: " + string(c.Cause) + ". " + c.Because}, lines,
 		document.List{Title: "What to do:", Items: c.Remedy}}
-	if c.Advise != "" && c.Number != digest.Of(t.Story).Closing {
+	if c.Advise != "" && c.Number != t.Story.Digest.Closing {
 		parts = append(parts, t.advise(c.Number)...)
 	}
 	return parts
@@ -265,7 +265,7 @@ func (t election) advise(number int) []document.Part {
 	if number == 0 {
 		return nil
 	}
-	return []document.Part{document.Lines{digest.Of(t.Story).Intros[number]},
+	return []document.Part{document.Lines{t.Story.Digest.Intros[number]},
 		document.Code("  " + t.Changes[number-1].Advise + "\n")}
 }
 

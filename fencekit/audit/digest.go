@@ -8,18 +8,39 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
-	"fence/internal/digest"
 	"fence/internal/timetext"
 )
 
-type attachment = digest.Attachment
+// A Digest is the part of a story that fits on one screen. It describes the worst incident.
+type Digest struct {
+	Answer  string         // one sentence; "" if the audit of a log found no incident
+	Detail  string         // the cause or the main doubt
+	Steps   map[int]string // the events that explain the damage, each with a shorter sentence or ""
+	Advice  []string       // the most important first
+	Request string         // asks for the logs without which the verdict stays Unknown
+	Doubts  []string       // sentences
+	Assumed []string       // clauses
+	Notes   []string       // clauses on other ways to read the logs
+	// Opening replaces the first paragraph of the full text. It gives the answer first, and only once.
+	Opening []string
+	// Coverage is a sentence on the period for which an election's verdict OK holds, or "".
+	Coverage string
+	// NamesLock reports whether the Answer about an election names the lock.
+	NamesLock bool
+	// HasIncident reports whether the digest of an election describes its worst change of leader.
+	HasIncident bool
+	// Intros has the sentence that introduces the advise command of each change of leader, by the change's number.
+	Intros map[int]string
+	// Closing is the number of the change whose command ends the report, or 0.
+	Closing int
+}
 
 // digestWorst puts the worst case into the story's digest. [Story.summarise] has added the doubts.
 func (s *Story) digestWorst() {
 	if len(s.Cases) == 0 {
 		return
 	}
-	c, d := s.Worst(1)[0], digest.Of(s)
+	c, d := s.Worst(1)[0], &s.Digest
 	d.Answer, d.Advice = c.lead, slices.Clone(c.Prevention)
 	if i := slices.IndexFunc(c.Account, func(text string) bool { return text != c.Headline }); i >= 0 {
 		d.Detail = c.Account[i]
@@ -38,7 +59,7 @@ func (s *Story) digestWorst() {
 func (c Case) afterLead() string { return strings.TrimSpace(c.Headline[len(c.lead):]) }
 
 // digestLeases gives a case about leases a more direct answer, if there is one.
-func (s *Story) digestLeases(d *digest.Digest, c Case) {
+func (s *Story) digestLeases(d *Digest, c Case) {
 	h := s.history
 	if !h.finished {
 		return
@@ -76,7 +97,7 @@ func (h *history) assumedIn(c Case) (clauses []string) {
 }
 
 // digestOverlap describes a finding of both_held.
-func (h *history) digestOverlap(d *digest.Digest, c Case, f Finding) {
+func (h *history) digestOverlap(d *Digest, c Case, f Finding) {
 	d.Answer, d.Detail = "At "+h.log.When(f.At)+", "+f.Sentence+".", ""
 	if c.Headline != d.Answer {
 		d.Detail = c.Headline
@@ -114,7 +135,7 @@ func (h *history) addCauses(steps map[int]string, c Case, x *hold) {
 }
 
 // digestWrite describes the write that did the damage of a case.
-func (s *Story) digestWrite(d *digest.Digest, c Case, w *write) {
+func (s *Story) digestWrite(d *Digest, c Case, w *write) {
 	h := s.history
 	if advice := s.fencingAdvice(w); advice != "" {
 		d.Advice[0] = advice // in place of the list of all protections

@@ -21,6 +21,7 @@ type Story struct {
 	Summary []string `json:"summary"` // a few sentences on the whole log
 	Doubts  []string `json:"-"`       // those of them that say how sure the findings are
 	Cases   []Case   `json:"cases"`   // in order of time
+	Digest  Digest   `json:"-"`       // the part that fits on one screen
 
 	// The rest is only for leases with writes.
 	Guards  []Guard       `json:"guards,omitempty"` // the first is the log as it happened
@@ -30,8 +31,6 @@ type Story struct {
 
 	log     *trace.Log
 	history *history // empty if the rules of leases do not judge the log
-	//lint:ignore U1000 package digest reads it through a promoted method
-	attachment
 }
 
 // maxTold is how many findings of each counter of leases go into cases. A log can have several findings for each event.

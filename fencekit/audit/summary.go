@@ -18,7 +18,7 @@ import (
 
 // summarise says what a history of leases comes to, and how close it was if no work was overwritten.
 func (s *Story) summarise() {
-	h, summary := s.history, digest.Of(s)
+	h, summary := s.history, &s.Digest
 	say := func(format string, args ...any) { s.Summary = append(s.Summary, fmt.Sprintf(format, args...)) }
 	doubt := func(format string, args ...any) {
 		say(format, args...)

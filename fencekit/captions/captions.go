@@ -10,9 +10,8 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
-	"fence/internal/experiment/caveats"
-	"fence/internal/experiment/postureinfo"
-	"fence/internal/experiment/rowinfo"
+	"fence/fencekit/lease"
+	"fence/internal/colname"
 	"fence/internal/input/filename"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -41,9 +40,9 @@ func Of(f frame.Frame, shown ...string) Parts {
 	if !slices.ContainsFunc(columns, func(c frame.Column) bool { return !isParameter(c) }) {
 		columns, shown = evidence.Columns(f), f.Shown()
 	}
-	facts := sliceutil.Map(caveats.Of(f, shown), func(c evidence.Caveat) string { return c.Fact })
+	facts := sliceutil.Map(evidence.CaveatsOfShown(f, shown), func(c evidence.Caveat) string { return c.Fact })
 	given := f.WithoutNotes(func(frame.Note) bool { return true }).Caption()
-	isRare := slices.Contains(f.Columns(), "work_destroyed_basis")
+	isRare := f.Has("work_destroyed_basis")
 	f = frame.Must(frame.New(columns...))
 	text := func(keep func(frame.Note) bool) string {
 		return oldCounts.ReplaceAllString(f.WithoutNotes(func(n frame.Note) bool { return !keep(n) }).Caption(), "")
@@ -95,7 +94,7 @@ func fixed(f frame.Frame) (phrases []string) {
 	names, values := evidence.FixedInAllRows(f)
 	for i, name := range names {
 		stated := slices.Concat(f.Columns(), sliceutil.Map(f.Notes(), evidence.Restated))
-		if !slices.Contains(sliceutil.Map(stated, rowinfo.ColumnKey), name) {
+		if !slices.Contains(sliceutil.Map(stated, colname.Key), name) {
 			phrases = append(phrases, name+" "+values[i])
 		}
 	}
@@ -119,20 +118,21 @@ func Selection(column, values string) frame.Note {
 // Setting returns a phrase for the values of a parameter, such as "3 processes". It returns "" for the algorithm plain,
 // which is no particular system.
 func Setting(c frame.Column, values ...string) string {
-	label, list := rowinfo.LabelOf(c).Words, textutil.Join(values, "or")
+	label, list := c.Heading().Words, textutil.Join(values, "or")
 	switch {
 	case c.Name == "algorithm" && list == "plain":
 		return ""
 	case c.Name == "algorithm":
 		return list
 	case c.Name == "posture":
-		return textutil.Join(sliceutil.Map(values, postureinfo.InCaption), "or")
+		phrase := func(name string) string { return lease.PostureNamed(name).InCaption() }
+		return textutil.Join(sliceutil.Map(values, phrase), "or")
 	case c.Kind() == frame.String:
 		return label + " “" + strings.Join(values, "” or “") + "”"
 	case (c.Name == "n" || c.Name == "clients") && c.Label() != "" && list != "1":
 		return list + " " + label
 	}
-	unit, _, _ := strings.Cut(rowinfo.LabelOf(c).Unit, ", ") // a remark may follow the unit
+	unit, _, _ := strings.Cut(c.Heading().Unit, ", ") // a remark may follow the unit
 	return label + " " + textutil.Join(sliceutil.Map(values, func(value string) string {
 		if _, err := strconv.ParseFloat(value, 64); err == nil && unit != "" {
 			return value + " " + unit
@@ -210,7 +210,7 @@ func subject(f frame.Frame, results []string) string {
 	const mostWords = 20
 	var what, by []string
 	for _, c := range evidence.Columns(f) {
-		switch words := rowinfo.LabelOf(c).Words; {
+		switch words := c.Heading().Words; {
 		case c.Role().Kind == frame.RoleParameter || c.Role().Kind == frame.RoleSeed:
 			if frame.Must(f.GroupBy(c.Name)).Len() > 1 {
 				by = append(by, words)
@@ -238,7 +238,7 @@ func subject(f frame.Frame, results []string) string {
 func joinMeasures(labels []string) string {
 	var statistics, measures []string
 	for _, label := range labels {
-		statistic, measure := rowinfo.CutStatistic(label)
+		statistic, measure := colname.CutStatistic(label)
 		statistics, measures = append(statistics, statistic), append(measures, measure)
 	}
 	statistics, measures = sliceutil.Distinct(statistics), sliceutil.Distinct(measures)

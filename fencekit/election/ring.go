@@ -10,7 +10,6 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/action"
-	"fence/internal/private"
 	"fence/internal/sliceutil"
 )
 
@@ -200,11 +199,7 @@ func (r *collectingRing) Timeout(env *sim.Env, m *Member, timer string) {
 	}
 	env.Say("no ack: skips %v", r.next[p.tried], action.Skip)
 	p.tried++
-	retriesLeft := private.Get[*int](env)
-	*retriesLeft--
-	if len(r.sent) > 1000+2*m.n { // far more than two for each starter, and than a ring recovers from
-		*retriesLeft = -1
-	}
+	env.Retry(len(r.sent) > 1000+2*m.n) // far more than two for each starter, and than a ring recovers from
 	r.pass(env, m, p)
 }
 

@@ -65,3 +65,19 @@ func (c Column) Scaled(factor float64) Column {
 	}
 	return fresh(c.Name, values)
 }
+
+// Float returns a cell as [Column.Float] does, or NaN if the frame lacks the column.
+func (f Frame) Float(column string, row int) float64 {
+	if i := f.find(column); i >= 0 {
+		return f.cols[i].Float(row)
+	}
+	return math.NaN()
+}
+
+// Limits holds an estimate and its interval. The estimate is NaN if only the limits are known.
+type Limits struct{ Estimate, Low, High float64 }
+
+// Limits returns the cells of a column and of its columns _low and _high in one row, as [Frame.Float] does.
+func (f Frame) Limits(column string, row int) Limits {
+	return Limits{f.Float(column, row), f.Float(column+"_low", row), f.Float(column+"_high", row)}
+}

@@ -159,6 +159,9 @@ func (f Frame) Column(name string) (Column, error) {
 	return f.cols[i], nil
 }
 
+// Has reports whether the frame has a column.
+func (f Frame) Has(name string) bool { return f.find(name) >= 0 }
+
 // A columnError builds its message on demand, because the search for a similar name is slow, and many callers of
 // [Frame.Column] only test whether a column exists.
 type columnError struct {

@@ -129,3 +129,14 @@ func (s Summary) role(cols []Column) Role {
 	}
 	return r
 }
+
+// CountsEvents reports whether a 0 in a column, with a lower limit of 0, means only that the trials saw no event.
+func (c Column) CountsEvents() bool {
+	return c.Role().Level > 0 && c.Role().Kind != RoleDifference && c.Role().Kind != RoleObserved
+}
+
+// SawNoEvent reports whether an estimate in a column is 0 only because the trials saw no event. Either limit may be
+// NaN. An upper limit of 0 means that the value is exact.
+func (c Column) SawNoEvent(value, low, high float64) bool {
+	return c.CountsEvents() && value == 0 && !(low < 0) && high != 0
+}

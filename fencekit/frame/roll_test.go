@@ -159,7 +159,11 @@ func checkDigits(t *testing.T, name string, f, out frame.Frame, first, last int)
 	for i := first; i <= last; i++ {
 		rows = append(rows, i)
 	}
-	sum, mean, variance = exactMoments(present(t, f, "x", rows))
+	values := present(t, f, "x", rows)
+	sum, mean, variance = exactMoments(values)
+	if len(values) == 0 {
+		sum = math.NaN()
+	}
 	for _, c := range []struct {
 		column string
 		want   float64

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"fence/internal/digest"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -13,7 +12,7 @@ import (
 // note says what the logs cannot show.
 func (s *Story) note() {
 	const mostAssumed = 3
-	summary := digest.Of(s)
+	summary := &s.Digest
 	assumed := sliceutil.Where(s.Terms, func(t *Term) bool { return t.assumedTo > t.To })
 	if s.isScrambled() {
 		assumed = nil

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"fence/internal/faultsource"
 	"fence/internal/usererr"
 )
 
@@ -32,8 +31,8 @@ func (s Sources) String() string {
 		return "all"
 	}
 	var on []string
-	for _, source := range faultsource.All {
-		if s&Sources(source.Bit) != 0 {
+	for _, source := range faults {
+		if s&source.Source != 0 {
 			on = append(on, source.Name)
 		}
 	}
@@ -43,12 +42,12 @@ func (s Sources) String() string {
 // ParseSources reads a comma-separated list of pauses, steps, delay, drift, all and none.
 func ParseSources(text string) (Sources, error) {
 	var s Sources
-	names := faultsource.Names()
+	names := SourceNames()
 	for name := range strings.SplitSeq(text, ",") {
 		name = strings.TrimSpace(name)
 		switch i := slices.Index(names, name); {
 		case i >= 0:
-			s |= Sources(faultsource.All[i].Bit)
+			s |= faults[i].Source
 		case name == "all":
 			s |= AllSources
 		case name == "none" && strings.TrimSpace(text) == "none":

@@ -27,7 +27,7 @@ type fated struct {
 
 // newRecord runs a schedule as [Runner.Trial] does, with the Serve and Judge of parts.
 func newRecord(s *Schedule, posture Posture, parts Parts) (*record, error) {
-	if err := posture.Rule.validate(); err != nil {
+	if err := posture.Rule.Validate(); err != nil {
 		return nil, err
 	}
 	r := NewRunner(s.Params, nil, parts)

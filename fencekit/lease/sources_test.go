@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
-	"fence/internal/faultsource"
 )
 
 // The tests in this file follow the recipe for a new fault in docs/contributing/recipes.md. Each failure names the
@@ -31,13 +30,13 @@ func TestEverySourceHasItsRow(t *testing.T) {
 		return true
 	})
 	constants = constants[:slices.Index(constants, "NoSources")]
-	if len(constants) != len(faultsource.All) {
-		t.Fatalf("names.go has the sources %v, but the table in internal/faultsource has %v",
-			constants, faultsource.Names())
+	if len(constants) != len(faults) {
+		t.Fatalf("names.go has the sources %v, but the table in faults.go has %v",
+			constants, SourceNames())
 	}
-	for i, s := range faultsource.All {
-		if s.Bit != 1<<i || s.Title == "" || s.Noun == "" || s.Cause == "" {
-			t.Errorf("%s: its row in internal/faultsource needs the bit 1 << %d, a title, a noun and a cause",
+	for i, s := range faults {
+		if s.Source != 1<<i || s.Title == "" || s.Noun == "" || s.Cause == "" {
+			t.Errorf("%s: its row in faults.go needs the source 1 << %d, a title, a noun and a cause",
 				s.Name, i)
 		}
 	}
@@ -47,11 +46,11 @@ func TestEverySourceHasItsRow(t *testing.T) {
 }
 
 func TestEverySourceReachesEveryStage(t *testing.T) {
-	for _, source := range faultsource.All {
+	for _, source := range faults {
 		off := Default()
 		off.Sources, off.Horizon = NoSources, 10*time.Minute
 		on := off
-		on.Sources = Sources(source.Bit)
+		on.Sources = source.Source
 		with, without := Draw(&on, 1), Draw(&off, 1)
 		check := func(ok bool, problem string) {
 			if !ok {

@@ -8,7 +8,6 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/steps"
 	"fence/internal/label"
-	"fence/internal/private"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -26,7 +25,7 @@ func (s *stage) hide(out *Solution) {
 	}
 	if hidden != nil {
 		dropEmptySteps(out.Diagram)
-		in := private.Get(out.instance)
+		in := out.Instance
 		in.Settings = append(in.Settings, [2]string{label.HiddenKey, strings.Join(hidden, ", ")})
 		out.Given = givenParts(in)
 	}

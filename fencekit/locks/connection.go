@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"fence/fencekit/renewal"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
-	"fence/internal/lockspec"
 	"fence/internal/sliceutil"
 )
 
@@ -73,7 +73,7 @@ func (c *client) disconnect(env *sim.Env) {
 	case c.granted && c.behavior.StopsAtError && !c.suspended:
 		env.Say("loses its connection")
 		c.giveUp(env)
-	case !c.granted && c.hold != "" && c.behavior.Waiting != lockspec.Polls: // it may miss its turn
+	case !c.granted && c.hold != "" && c.behavior.Waiting != renewal.Polls: // it may miss its turn
 		c.askAfterError(env)
 	}
 }
@@ -81,8 +81,8 @@ func (c *client) disconnect(env *sim.Env) {
 // askAfterError makes a waiter ask again soon. One that the service wakes would otherwise wait far too long.
 func (c *client) askAfterError(env *sim.Env) {
 	wait := c.nextLook(env)
-	if c.behavior.Waiting != lockspec.Polls {
-		wait = min(wait, lockspec.Rejoin)
+	if c.behavior.Waiting != renewal.Polls {
+		wait = min(wait, renewal.Rejoin)
 	}
 	env.SetTimer("look", wait)
 }

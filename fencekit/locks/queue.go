@@ -3,14 +3,14 @@ package locks
 import (
 	"slices"
 
+	"fence/fencekit/renewal"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
-	"fence/internal/lockspec"
 )
 
 // subscribe notes a client that has found the lock taken, if its library waits to be woken.
 func (s *service) subscribe(r *request) {
-	if s.behavior.Waiting != lockspec.Woken {
+	if s.behavior.Waiting != renewal.Woken {
 		return
 	}
 	s.subscribed = slices.DeleteFunc(s.subscribed, func(old request) bool { return old.client == r.client })

@@ -8,7 +8,6 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/renewal"
-	"fence/internal/lockspec"
 	"fence/internal/testenv"
 )
 
@@ -27,7 +26,7 @@ func (d *dice) randomSettings(p renewal.Preset) experiment {
 			x.Delay = d.upTo(2 * p.Delay).Truncate(time.Second)
 		}
 		if d.Float64() < 0.5 {
-			x.ClientOption = lockspec.Of(&p).Option
+			x.ClientOption = p.Behavior().Option
 		}
 		if p.Section > 0 { // a leader's work has no end, and here it stops at a loss
 			x.Section, x.knobs = 0, "on-loss=stop"

@@ -7,7 +7,6 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/renewal"
-	"fence/internal/lockspec"
 	"fence/internal/testenv"
 )
 
@@ -63,8 +62,8 @@ func TestProposalsAreSafeInEveryVariant(t *testing.T) {
 					proposals = append(proposals, frame.Must(renewal.Advise(q)).Proposed)
 				}
 				// Some holders never stop when they are cut off, whatever the settings.
-				risk, _ := named(lockspec.Of(s).Rows[1], "cut-off")
-				isGuarded := p.Retry > 0 && risk.Severity != lockspec.NeedsFence
+				risk, _ := named(s.Assessment.Rows[1], "cut-off")
+				isGuarded := p.Retry > 0 && risk.Severity != renewal.NeedsFence
 				for _, l := range proposals {
 					x.Lease = *l
 					if failures := failuresOf(t, x, isGuarded); failures != nil {

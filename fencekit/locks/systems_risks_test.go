@@ -12,7 +12,6 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/renewal"
-	"fence/internal/lockspec"
 	"fence/internal/sliceutil"
 	"fence/internal/testenv"
 )
@@ -98,18 +97,18 @@ func hasTwoLeaders(t *testing.T, system string, l renewal.Lease, job time.Durati
 	return false
 }
 
-func named(risks lockspec.Risks, name string) (lockspec.Risk, bool) {
-	i := slices.IndexFunc(risks, func(r lockspec.Risk) bool { return r.Name == name })
+func named(risks renewal.Risks, name string) (renewal.Risk, bool) {
+	i := slices.IndexFunc(risks, func(r renewal.Risk) bool { return r.Name == name })
 	if i < 0 {
-		return lockspec.Risk{}, false
+		return renewal.Risk{}, false
 	}
 	return risks[i], true
 }
 
 // warns reports whether advice says that a deployment can have two leaders.
-func (d deployment) warns(risks lockspec.Risks) bool {
+func (d deployment) warns(risks renewal.Risks) bool {
 	r, found := named(risks, d.risk)
-	return risks.TwoLeaders() || found && r.Severity <= lockspec.MayOverlap
+	return risks.TwoLeaders() || found && r.Severity <= renewal.MayOverlap
 }
 
 func TestTwoLeadersAgreesWithAPartitionAtTheDefaults(t *testing.T) {
@@ -128,7 +127,7 @@ func TestTwoLeadersAgreesWithAPartitionAtTheDefaults(t *testing.T) {
 					if i == 1 {
 						d = d.pasted(l)
 					}
-					advice, runs := d.warns(lockspec.Of(s).Rows[i]), hasTwoLeaders(t, p.Name, d.runs(*l), 0)
+					advice, runs := d.warns(s.Assessment.Rows[i]), hasTwoLeaders(t, p.Name, d.runs(*l), 0)
 					if advice != runs {
 						t.Errorf("%s %s, %s: two leaders in the advice: %v, in runs: %v",
 							p.Name, d.risk, l.Phrase(), advice, runs)
@@ -157,7 +156,7 @@ func drawSettings(rng *rand.Rand, p renewal.Preset) (l renewal.Lease, job time.D
 			l.Deadline = seconds(l.Lasts/4, l.Lasts+l.Lasts/4)
 		}
 		if rng.IntN(3) == 0 {
-			l.ClientOption = lockspec.Of(&p).Option
+			l.ClientOption = p.Behavior().Option
 		}
 		l.Section = min(l.Section, l.Lasts/2)
 		if l.Validate() != nil {
@@ -186,9 +185,9 @@ func TestAdviceIsNeverMoreHopefulThanAPartition(t *testing.T) {
 			for range draws {
 				l, job := drawSettings(rng, p)
 				s := frame.Must(l.Survive(renewal.Fault{Outage: time.Duration(1+rng.IntN(90)) * time.Second}))
-				overlaps += checkRow(t, p.Name, deployments(p.Name), l, job, lockspec.Of(s).Rows[0])
+				overlaps += checkRow(t, p.Name, deployments(p.Name), l, job, s.Assessment.Rows[0])
 				if s.Proposed != nil {
-					checkRow(t, p.Name, afterPasting(p.Name, s.Proposed), *s.Proposed, job, lockspec.Of(s).Rows[1])
+					checkRow(t, p.Name, afterPasting(p.Name, s.Proposed), *s.Proposed, job, s.Assessment.Rows[1])
 					checkProposal(t, s)
 				}
 			}
@@ -220,8 +219,8 @@ func pauseOverlaps(t *testing.T, system string, l renewal.Lease, job, pause time
 }
 
 // warnsOfPause is like warns, but ignores the risk of a partition, which most systems have with any settings.
-func (d deployment) warnsOfPause(risks lockspec.Risks) bool {
-	return slices.ContainsFunc(risks, func(r lockspec.Risk) bool {
+func (d deployment) warnsOfPause(risks renewal.Risks) bool {
+	return slices.ContainsFunc(risks, func(r renewal.Risk) bool {
 		return r.Mark != "" && slices.Contains([]string{"pause", "long-job", d.risk}, r.Name)
 	})
 }
@@ -241,7 +240,7 @@ func TestTwoLeadersAgreesWithAPause(t *testing.T) {
 				l, job := drawSettings(rng, p)
 				pause := time.Second + time.Duration(rng.Int64N(int64(2*l.Lasts))).Truncate(time.Second)
 				s := frame.Must(l.Survive(renewal.Fault{Pause: pause}))
-				rows := lockspec.Of(s).Rows
+				rows := s.Assessment.Rows
 				if checkPause(t, p.Name, deployments(p.Name), l, job, pause, rows[0]) {
 					marked++
 				}
@@ -259,7 +258,7 @@ func TestTwoLeadersAgreesWithAPause(t *testing.T) {
 
 // checkPause compares the risks of a row with runs in both directions, and reports whether the pause is among them.
 func checkPause(t *testing.T, system string, all []deployment, l renewal.Lease, job, pause time.Duration,
-	risks lockspec.Risks) bool {
+	risks renewal.Risks) bool {
 	for _, d := range all {
 		if !d.warnsOfPause(risks) && pauseOverlaps(t, system, d.runs(l), job, pause) {
 			t.Errorf("%s, %s: a pause of %v gives two leaders, but the risks are %q", d.risk, l.Phrase(), pause,
@@ -277,7 +276,7 @@ func checkPause(t *testing.T, system string, all []deployment, l renewal.Lease, 
 
 // checkRow returns the number of deployments in which the settings have two leaders.
 func checkRow(t *testing.T, system string, all []deployment, l renewal.Lease, job time.Duration,
-	risks lockspec.Risks) (overlaps int) {
+	risks renewal.Risks) (overlaps int) {
 	for _, d := range all {
 		if !hasTwoLeaders(t, system, d.runs(l), job) {
 			continue
@@ -292,9 +291,9 @@ func checkRow(t *testing.T, system string, all []deployment, l renewal.Lease, jo
 
 // checkProposal checks that the proposal is safe, and that the answer has a remedy for its risks of two leaders.
 func checkProposal(t *testing.T, s *renewal.Survival) {
-	for _, r := range lockspec.Of(s).Rows[1] {
-		needsRemedy := r.Severity <= lockspec.MayOverlap
-		if r.Severity == lockspec.Unsafe || needsRemedy && r.Remedy == "" || !slices.Contains(s.Warnings, r.String()) {
+	for _, r := range s.Assessment.Rows[1] {
+		needsRemedy := r.Severity <= renewal.MayOverlap
+		if r.Severity == renewal.Unsafe || needsRemedy && r.Remedy == "" || !slices.Contains(s.Warnings, r.String()) {
 			t.Errorf("%s has the risk %+v in this answer:\n%v", s.Proposed.Phrase(), r, s)
 		}
 	}
@@ -365,7 +364,7 @@ func checkRemedies(t *testing.T, system string, given renewal.Lease, job time.Du
 			t.Errorf("%s gives %s, which has two leaders:\n%v", what, l.Phrase(), s)
 		}
 	}
-	rows, advised := lockspec.Of(s).Rows, given
+	rows, advised := s.Assessment.Rows, given
 	if s.Proposed != nil {
 		advised = *s.Proposed
 	} else if len(rows) == 2 && !rows[0].TwoLeaders() {
@@ -374,7 +373,7 @@ func checkRemedies(t *testing.T, system string, given renewal.Lease, job time.Du
 	for _, d := range deployments(system)[1:] {
 		// The last row has the proposal if there is one. Otherwise users may apply its remedy to either row.
 		r, found := named(rows[len(rows)-1], d.risk)
-		if !found || r.Severity > lockspec.MayOverlap {
+		if !found || r.Severity > renewal.MayOverlap {
 			continue
 		}
 		check(r.Remedy, d.follow(r.Remedy, advised))

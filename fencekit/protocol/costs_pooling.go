@@ -2,7 +2,6 @@ package protocol
 
 import (
 	"math"
-	"slices"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
@@ -79,7 +78,7 @@ func withSums(table frame.Frame, name string, columns int, cell func(row int) *m
 
 // withNotesIn adds notes to the cells of a column, if the table has it.
 func withNotesIn(table frame.Frame, name string, notes func(row int) []frame.Note) frame.Frame {
-	if !slices.Contains(table.Columns(), name) {
+	if !table.Has(name) {
 		return table
 	}
 	return table.WithNotes(notes, name)

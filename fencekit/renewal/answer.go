@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"fence/internal/lockspec"
 	"fence/internal/ratetext"
 	"fence/internal/textutil"
 )
@@ -19,7 +18,7 @@ func (a *Advice) Answer() []string {
 	if now := a.Options[0]; now.StepDowns.Estimate > 0 {
 		all = append(all, a.aboutStepDowns(now))
 	}
-	return append(all, lockspec.Of(a).Omitted)
+	return append(all, a.Assessment.Omitted)
 }
 
 func (a *Advice) verdict() string {
@@ -134,9 +133,9 @@ func (l *Lease) missesDeadline(pause time.Duration) bool {
 
 func (a *Advice) notConsidered() string {
 	sentences := []string{a.notCounted(), a.Lease.client()}
-	sentences = append(sentences, lockspec.Of(a).Stated.Details(), a.Lease.tips(), a.assumedOutages())
+	sentences = append(sentences, a.Assessment.Stated.Details(), a.Lease.tips(), a.assumedOutages())
 	if a.today.outages.canStop || a.today.suspends() {
-		sentences = append(sentences, a.Lease.behavior().Assumes)
+		sentences = append(sentences, a.Lease.Behavior().Assumes)
 	}
 	return textutil.Paragraph(append(sentences, a.Lease.assumedTakeover())...)
 }

@@ -8,7 +8,7 @@ import (
 
 func TestEveryPresetNamesItsVersion(t *testing.T) {
 	for _, p := range Presets() {
-		if p.behavior().Version == "" {
+		if p.Behavior().Version == "" {
 			t.Errorf("%s has no version", p.Name)
 		}
 	}

@@ -10,7 +10,6 @@ import (
 	notes "fence/fencekit/frame/evidence"
 	"fence/fencekit/interval"
 	"fence/internal/colname"
-	"fence/internal/lockspec"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -64,15 +63,15 @@ func (a *Advice) Frame() (frame.Frame, error) {
 	if err != nil {
 		return f, err
 	}
-	return withRisks(notes.Add(f, caveatNotes(a.allDoubts())...), lockspec.Of(a))
+	return withRisks(notes.Add(f, caveatNotes(a.allDoubts())...), a.Assessment)
 }
 
 // withRisks adds the last column of an answer's frame, and a caveat for each risk of a row. The first row also gets
 // the risks of the remedy that it names.
-func withRisks(f frame.Frame, a *lockspec.Assessment) (frame.Frame, error) {
-	f, err := f.With(frame.ColumnOf("risks", a.Rows, lockspec.Risks.Names).
+func withRisks(f frame.Frame, a *Assessment) (frame.Frame, error) {
+	f, err := f.With(frame.ColumnOf("risks", a.Rows, Risks.Names).
 		WithMeta(frame.Meta{Meaning: "the risks of the option, as severity:name; the worst comes first"}))
-	texts := sliceutil.Map(a.Rows, lockspec.Risks.Sentences)
+	texts := sliceutil.Map(a.Rows, Risks.Sentences)
 	for _, text := range a.Stated.Sentences() {
 		if !slices.Contains(slices.Concat(texts...), text) {
 			texts[0] = append(texts[0], text)

@@ -5,8 +5,6 @@ import (
 	"math"
 	"slices"
 	"time"
-
-	"fence/internal/lockspec"
 )
 
 // An outageKind says what happens to requests during an outage. Its values are those of [Question.OutageKind].
@@ -48,12 +46,12 @@ func (k outageKind) opposite() outageKind {
 // An outage is one of some kind that begins at a moment of a lease. Its times count from that moment.
 type outage struct {
 	lease    *Lease
-	behavior *lockspec.Behavior
+	behavior *Behavior
 	kind     outageKind
 	*moment
 }
 
-func (l *Lease) outage(kind outageKind, m *moment) outage { return outage{l, l.behavior(), kind, m} }
+func (l *Lease) outage(kind outageKind, m *moment) outage { return outage{l, l.Behavior(), kind, m} }
 
 // retry returns the time between two renewals that fail at once.
 func (o outage) retry() time.Duration { return cmp.Or(o.behavior.Retry, o.lease.Retry) }
@@ -161,24 +159,24 @@ func (o outage) recovers(length time.Duration) time.Duration {
 	afterWholeLease := length + o.phase + o.taken
 	switch {
 	case length < o.releasesUntil():
-		return max(length, o.stops()) + lockspec.Rejoin
+		return max(length, o.stops()) + Rejoin
 	case o.restartsLease():
 		return afterWholeLease + o.behavior.RestartExtra
 	case o.behavior.Reenters && length < o.expires():
-		return max(length, o.stops()+lockspec.Rejoin) + l.Retry
+		return max(length, o.stops()+Rejoin) + l.Retry
 	case o.kind == stalled && o.behavior.Stamps: // the delayed renewal extends the lease from the time it was sent
 		return max(length, o.due+o.phase+o.taken)
 	case o.kind == stalled && length < o.expires(): // the renewal that has waited arrives
 		return afterWholeLease
 	case o.kind != unreachable && l.wakesWaiters(): // the service ends the lease once it is back and the lease is due
 		return max(length, l.ends(o.moment)) + l.delayOfWoken()
-	case o.kind == stalled && o.behavior.Waiting == lockspec.Queued: // the waiters need new sessions
-		return length + l.Delay + lockspec.Rejoin
+	case o.kind == stalled && o.behavior.Waiting == Queued: // the waiters need new sessions
+		return length + l.Delay + Rejoin
 	case o.kind == stalled:
 		return length + l.Delay
 	}
-	interval := lockspec.Rejoin
-	if o.behavior.Waiting == lockspec.Polls {
+	interval := Rejoin
+	if o.behavior.Waiting == Polls {
 		interval = l.look().Mean()
 	}
 	firstAttempt := length + interval/time.Duration(l.Replicas)

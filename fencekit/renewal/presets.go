@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
-	"fence/internal/lockspec"
 	"fence/internal/sliceutil"
 )
 
@@ -27,7 +26,7 @@ func Presets() []Preset {
 	return sliceutil.Map(systems, func(s *system) Preset {
 		p := s.preset
 		p.Replicas, p.Renewals = 3, s.renewals
-		p.system, p.behaviorMark = s, lockspec.NewMark(&s.behavior)
+		p.system = s
 		return p
 	})
 }

@@ -11,7 +11,6 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/recordings"
-	"fence/internal/lockspec"
 	"fence/internal/sliceutil"
 )
 
@@ -118,7 +117,7 @@ func TestPromisesOfCorrectedSettingsNameTheException(t *testing.T) {
 	for deadline, want := range map[time.Duration]bool{10: false, 30: true} {
 		l := preset(t, "patroni")
 		timed(30, deadline, 10)(&l)
-		for _, rows := range [][][]string{l.Promises(), lockspec.Of(frame.Must(l.Survive(Fault{}))).Promises} {
+		for _, rows := range [][][]string{l.Promises(), frame.Must(l.Survive(Fault{})).Assessment.Promises} {
 			if strings.Contains(rows[0][1], "before Patroni 3.2") != want {
 				t.Errorf("%s: got %q", l.Phrase(), rows[0])
 			}
@@ -144,7 +143,7 @@ func TestRemediesHoldWhenVariantsCombine(t *testing.T) {
 				if slices.ContainsFunc(has, func(v variant) bool { return v.name == r.Name }) {
 					fixes++
 					followed.Lasts = max(followed.Lasts, r.fix.Lasts)
-					if r.Severity == lockspec.MayLose { // only that remedy names a deadline
+					if r.Severity == MayLose { // only that remedy names a deadline
 						followed.Deadline = r.fix.Deadline
 					}
 				}
@@ -197,7 +196,7 @@ func TestRisksOfRecordings(t *testing.T) {
 		l := preset(t, c.system)
 		c.change(&l)
 		a := frame.Must(Question{Lease: l, WriteEvery: second, Stops: []recordings.Stops{pauses}}.answer(500))
-		got, text := lockspec.Of(a).Rows[0].Names(), strings.Join(a.Warnings, "\n")
+		got, text := a.Assessment.Rows[0].Names(), strings.Join(a.Warnings, "\n")
 		missing := sliceutil.Where(c.says, func(part string) bool { return !strings.Contains(text, part) })
 		if got != c.current || missing != nil {
 			t.Errorf("%s, %s: got %q, want %q; %q is missing from:\n%s",

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
-	"fence/internal/lockspec"
 	"fence/internal/testenv"
 )
 
@@ -77,7 +76,7 @@ func TestSurvivalAssumptions(t *testing.T) {
 		{"redisson", Fault{Outage: second}, true},
 		{"shedlock", Fault{Outage: second}, false},
 	} {
-		rows := lockspec.Of(frame.Must(new(preset(t, c.system)).Survive(c.fault))).Rows
+		rows := frame.Must(new(preset(t, c.system)).Survive(c.fault)).Assessment.Rows
 		if got := rows[len(rows)-1].Requires(); (got != "") != c.want {
 			t.Errorf("%+v: got %q", c, got)
 		}

@@ -1,9 +1,5 @@
 package renewal
 
-import (
-	"fence/internal/lockspec"
-)
-
 // dynamoDB follows AmazonDynamoDBLockClient.java.
 func dynamoDB() *system {
 	return &system{
@@ -17,9 +13,9 @@ func dynamoDB() *system {
 				"Use --section to say how long the lock is held. The preset's 10 s is only an example.",
 			Token: "The lock provides no fencing token: its record version number is random." + ownToken,
 		},
-		behavior: lockspec.Behavior{
+		behavior: Behavior{
 			Version: "the DynamoDB lock client 1.4.0", Client: "DynamoDB's client",
-			Loss:    lockspec.Loss{Patience: wholeLease, DropsExpired: true}, // sendHeartbeat tests isExpired
+			Loss:    Loss{Patience: wholeLease, DropsExpired: true}, // sendHeartbeat tests isExpired
 			Assumes: "holdLockOnServiceUnavailable is assumed to be off, and the SDK's own retries are not counted.",
 			// By default acquireLock gives up after the lease plus 1 s, and its next call times the record anew.
 			TakeoverIf: "the waiters set a long additionalTimeToWaitForLock; otherwise, add up to one lease",

@@ -2,8 +2,6 @@ package renewal
 
 import (
 	"time"
-
-	"fence/internal/lockspec"
 )
 
 // etcd follows client/v3/lease.go and server/lease/lessor.go of version 3.6.4.
@@ -18,14 +16,14 @@ func etcd() *system {
 				"Your program must stop its work when Session.Done() fires.",
 			Token: "Use the create revision of the lock's key as the fencing token: it rises with each holder.",
 		},
-		behavior: lockspec.Behavior{
+		behavior: Behavior{
 			Version: "etcd 3.6.4", Client: "etcd's Go client",
 			// sendKeepAliveLoop wakes every retryConnWait, and deadlineLoop every second.
-			Requests: lockspec.Requests{Retry: 500 * time.Millisecond, Lag: 500 * time.Millisecond},
-			Loss:     lockspec.Loss{Patience: wholeLease, Notice: lockspec.Range{Max: second}},
-			Waiting:  lockspec.Queued, // concurrency.Mutex
+			Requests: Requests{Retry: 500 * time.Millisecond, Lag: 500 * time.Millisecond},
+			Loss:     Loss{Patience: wholeLease, Notice: Range{Max: second}},
+			Waiting:  Queued, // concurrency.Mutex
 			// Renew refuses an expired lease before runLoop revokes it, and Promote adds the election timeout.
-			Service: lockspec.Service{UnlocksByOwner: true, RefusesOverdue: true, RestartsLeases: true,
+			Service: Service{UnlocksByOwner: true, RefusesOverdue: true, RestartsLeases: true,
 				RestartExtra: second},
 			Measured: true,
 			Assumes:  "If all servers go down, gRPC waits before it reconnects. The figures omit that wait.",

@@ -4,7 +4,6 @@ import (
 	"strings"
 	"time"
 
-	"fence/internal/lockspec"
 	"fence/internal/sliceutil"
 )
 
@@ -23,13 +22,13 @@ func kafka() *system {
 			Token: "Kafka checks the group's generation only on offset commits. " +
 				"Send it as the fencing token with other writes.",
 		},
-		behavior: lockspec.Behavior{
+		behavior: Behavior{
 			Version: "Kafka's Java client of October 2024", Client: "Kafka's Java client",
 			// These are request.timeout.ms and retry.backoff.max.ms in ConsumerConfig.
-			Requests: lockspec.Requests{Timeout: 30 * second, Retry: second},
+			Requests: Requests{Timeout: 30 * second, Retry: second},
 			// The others learn of an expiry with their next heartbeat. onGroupLoaded restarts all sessions.
-			Waiting: lockspec.Woken,
-			Service: lockspec.Service{RefusesOverdue: true, RestartsLeases: true},
+			Waiting: Woken,
+			Service: Service{RefusesOverdue: true, RestartsLeases: true},
 			// maybeCompleteJoinElseSchedule waits for every member, which rejoins in its next poll.
 			Rebalances: true,
 			TakeoverIf: "the group uses the classic protocol, in which a rebalance waits for each consumer's batch",
@@ -39,7 +38,7 @@ func kafka() *system {
 		needs:     kafkaLimit,
 		variants:  []variant{consumerProtocol()},
 		jobName:   "batch",
-		hazards: []hazard{{applies: dependsOnJob, Risk: lockspec.Risk{Name: "whole-poll", Severity: lockspec.MayLose,
+		hazards: []hazard{{applies: dependsOnJob, Risk: Risk{Name: "whole-poll", Severity: MayLose,
 			Text:   "The time of a batch must cover a whole poll, by default up to 500 records.",
 			Remedy: "For a shorter batch, lower max.poll.records."}}},
 		tips: "KafkaJS has no background heartbeats and no max.poll.interval.ms: call heartbeat() within every " +

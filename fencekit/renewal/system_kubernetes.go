@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"strings"
 	"time"
-
-	"fence/internal/lockspec"
 )
 
 func kubernetes() *system {
@@ -25,8 +23,8 @@ func kubernetes() *system {
 	s.behavior.Measured = true
 	s.behavior.ApplyWith = "In Go, set LeaseDuration, RenewDeadline and RetryPeriod."
 	// Up to 0.30, release calls Update without a deadline. library-go always sets a request timeout.
-	s.hazards = []hazard{{applies: func(l *Lease, _ concern) bool { return l.behavior().ReleasesFirst },
-		Risk: lockspec.Risk{Name: "endless-release", Severity: lockspec.MayOverlap, Mark: "before 0.31",
+	s.hazards = []hazard{{applies: func(l *Lease, _ concern) bool { return l.Behavior().ReleasesFirst },
+		Risk: Risk{Name: "endless-release", Severity: MayOverlap, Mark: "before 0.31",
 			Text:   "Before client-go 0.31, the release can hang, so any lease allows two leaders.",
 			Remedy: "There, create the lock with NewFromKubeconfig, which sets a request timeout."}}}
 	s.variants = append(s.variants, variant{
@@ -48,10 +46,10 @@ const noLeaseToken = "client-go provides no fencing token. Do not use the field 
 // seconds, but checks the settings before it rounds.
 func clientGo(format string, write func(time.Duration) string, destination string) *system {
 	return &system{
-		behavior: lockspec.Behavior{
+		behavior: Behavior{
 			Version:  "client-go 0.34 to 0.37",
-			Requests: lockspec.Requests{TimeoutOf: "deadline", TimeoutDivisor: 2}, // resourcelock.NewFromKubeconfig
-			Loss:     lockspec.Loss{Patience: wholeLease},
+			Requests: Requests{TimeoutOf: "deadline", TimeoutDivisor: 2}, // resourcelock.NewFromKubeconfig
+			Loss:     Loss{Patience: wholeLease},
 			Client:   "client-go 0.34",
 			Assumes: "ReleaseOnCancel is assumed to be off. If it is on, as in kube-scheduler, " +
 				"use the client option release-on-cancel.",
@@ -89,7 +87,7 @@ func clientGo(format string, write func(time.Duration) string, destination strin
 }
 
 // releaseOnCancel follows LeaderElector.renew, which calls release before Run cancels the leader's context.
-func releaseOnCancel(b *lockspec.Behavior) {
+func releaseOnCancel(b *Behavior) {
 	b.ReleasesFirst = true
 	b.Client, b.Assumes = "client-go and ReleaseOnCancel", ""
 }

@@ -2,8 +2,6 @@ package renewal
 
 import (
 	"time"
-
-	"fence/internal/lockspec"
 )
 
 // redisson follows version 3.52.0. RenewalTask.run waits a third of the lease after a success and after a failure.
@@ -20,12 +18,12 @@ func redisson() *system {
 			Token: "RLock provides no fencing token. RFencedLock does, from 3.19 on, " +
 				"unless Redis loses its counter in a failover.",
 		},
-		behavior: lockspec.Behavior{
+		behavior: Behavior{
 			Version: "Redisson 3.52.0", Client: "Redisson 3.52",
 			// In BaseConfig, retryDelay is 0.5 to 1 s for the first repeat, and then 1 to 2 s: at least 3.5 s in all.
-			Requests:  lockspec.Requests{Timeout: 3 * second, Repeats: 4, RepeatAfter: 3500 * time.Millisecond / 4},
-			Waiting:   lockspec.Woken, // RedissonLock.lock waits for a message or the key's TTL
-			Service:   lockspec.Service{WallClock: true, RenewsByOwner: true, UnlocksByOwner: true},
+			Requests:  Requests{Timeout: 3 * second, Repeats: 4, RepeatAfter: 3500 * time.Millisecond / 4},
+			Waiting:   Woken, // RedissonLock.lock waits for a message or the key's TTL
+			Service:   Service{WallClock: true, RenewsByOwner: true, UnlocksByOwner: true},
 			ApplyWith: "A leaseTime turns the watchdog off.",
 			Assumes: "A failed renewal is assumed to be repeated 4 times in 3.5 s. " +
 				"With the default retryAttempts and retryDelay, that takes 3.5 to 7 s.",
@@ -43,12 +41,12 @@ func redisson() *system {
 		},
 		hazards: []hazard{lostKeys(), {
 			applies: func(l *Lease, _ concern) bool { return l.needsRenewal() },
-			Risk: lockspec.Risk{Name: "lease-time", Severity: lockspec.MayOverlap, Mark: "leaseTime",
+			Risk: Risk{Name: "lease-time", Severity: MayOverlap, Mark: "leaseTime",
 				Text:   "A lock with a leaseTime is never renewed, so two workers can run at once.",
 				Remedy: "Omit the leaseTime, or test it with --retry 0."},
 		}, {
 			applies: func(l *Lease, c concern) bool { return c.outage && l.Retry > 0 },
-			Risk: lockspec.Risk{Name: "old-redisson", Severity: lockspec.MayLose,
+			Risk: Risk{Name: "old-redisson", Severity: MayLose,
 				Text: "Before Redisson 3.44, one failed renewal can lose the lock."},
 		}},
 	}

@@ -2,14 +2,12 @@ package renewal
 
 import (
 	"time"
-
-	"fence/internal/lockspec"
 )
 
 const redisKeepsKeys = "Redis keeps its keys"
 
 func lostKeys() hazard {
-	return hazard{Risk: lockspec.Risk{Name: "lost-keys", Severity: lockspec.MayOverlap, Mark: "lost keys",
+	return hazard{Risk: Risk{Name: "lost-keys", Severity: MayOverlap, Mark: "lost keys",
 		Text: "If Redis loses its keys, two clients can hold the lock.", Remedy: useAFence, Requires: redisKeepsKeys,
 		Detail: "Redis can lose keys in a restart or a failover."}}
 }
@@ -25,13 +23,13 @@ func redlock() *system {
 				"is held.",
 			Token: noToken,
 		},
-		behavior: lockspec.Behavior{
+		behavior: Behavior{
 			Version: "redsync 4.13.0", Client: "redsync 4.13",
-			Requests: lockspec.Requests{TimeoutOf: "lease", TimeoutDivisor: 20}, // Lock's timeoutFactor
+			Requests: Requests{TimeoutOf: "lease", TimeoutDivisor: 20}, // Lock's timeoutFactor
 			// Until, if the program extends the lock
-			Loss:       lockspec.Loss{Patience: wholeLease},
+			Loss:       Loss{Patience: wholeLease},
 			Tries:      32,
-			Service:    lockspec.Service{Servers: 5, WallClock: true},
+			Service:    Service{Servers: 5, WallClock: true},
 			Measured:   true,
 			Assumes:    "Any extension is assumed to time out after 5 % of the lease; redsync itself sets no limit.",
 			TakeoverIf: "the waiters call Lock again when it gives up, after about 5 s",

@@ -2,8 +2,6 @@ package renewal
 
 import (
 	"time"
-
-	"fence/internal/lockspec"
 )
 
 // shedLock follows ShedLock's README, KeepAliveLockProvider.java and LockConfiguration.java.
@@ -20,15 +18,15 @@ func shedLock() *system {
 				"For KeepAliveLockProvider, set --retry to half of --lease, which must be at least 30 s.",
 			Token: noToken,
 		},
-		behavior: lockspec.Behavior{
+		behavior: Behavior{
 			Version: "ShedLock 7.9", Client: "ShedLock 7.9",
-			Loss:       lockspec.Loss{Patience: wholeLease},
-			Service:    lockspec.Service{Stamps: true},
+			Loss:       Loss{Patience: wholeLease},
+			Service:    Service{Stamps: true},
 			Scheduled:  true,
 			TakeoverIf: "the task is scheduled every minute",
 		},
 		keepAlive: provider,
-		hazards: []hazard{{Risk: lockspec.Risk{Name: "clock-ahead", Severity: lockspec.MayOverlap, Mark: "clock skew",
+		hazards: []hazard{{Risk: Risk{Name: "clock-ahead", Severity: MayOverlap, Mark: "clock skew",
 			Text:   "If a node's clock is ahead, it takes the lock early, so two workers can run at once.",
 			Remedy: "With JdbcTemplateLockProvider, call usingDbTime()."}}},
 		grant: func(l *Lease, _ *lines) {

@@ -2,8 +2,6 @@ package renewal
 
 import (
 	"time"
-
-	"fence/internal/lockspec"
 )
 
 // sqs follows the SQS transport of Celery's library kombu.
@@ -23,9 +21,9 @@ func sqs() *system {
 				"To create one, increment a counter in your store when the task starts. " +
 				"Keep the number that the increment returns, and send that same number with every write.",
 		},
-		behavior: lockspec.Behavior{
+		behavior: Behavior{
 			Version: "Celery's kombu 5.6.2", Client: "Celery on SQS",
-			Loss:       lockspec.Loss{Patience: wholeLease},
+			Loss:       Loss{Patience: wholeLease},
 			Assumes:    "The task is assumed to have acks_late.",
 			TakeoverIf: "another worker is idle",
 		},
@@ -41,12 +39,12 @@ func sqs() *system {
 			"# An existing queue keeps its old timeout, so also set VisibilityTimeout=LEASE", inSeconds),
 		destination: "This goes into Celery's configuration.",
 		extendCall:  "call ChangeMessageVisibility",
-		hazards: []hazard{{Risk: lockspec.Risk{Name: "redelivery", Severity: lockspec.MayOverlap, Mark: "redelivery",
+		hazards: []hazard{{Risk: Risk{Name: "redelivery", Severity: MayOverlap, Mark: "redelivery",
 			Text:   "SQS can deliver any job twice, so two workers can run it.",
 			Remedy: useAFence,
 			Detail: "A job also runs again if all of boto3's attempts to delete its message fail. " +
 				"Make the job safe to repeat."},
-		}, {applies: dependsOnJob, Risk: lockspec.Risk{Name: "waiting-job", Severity: lockspec.MayLose,
+		}, {applies: dependsOnJob, Risk: Risk{Name: "waiting-job", Severity: MayLose,
 			Text: "A job's length includes its wait in the worker, such as for its eta."}}},
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"fence/internal/lockspec"
 	"fence/internal/textutil"
 )
 
@@ -15,7 +14,7 @@ import (
 // fact. Without rules, it takes any settings as they are.
 type system struct {
 	preset   Preset
-	behavior lockspec.Behavior
+	behavior Behavior
 
 	refuse   func(*Lease, *faults) // what it does not start with
 	grant    func(*Lease, *lines)  // what it makes of the rest
@@ -113,7 +112,7 @@ func (l *Lease) jobName() string { return cmp.Or(l.rules().jobName, "job") }
 
 // client returns a sentence that names the modelled client, or "".
 func (l *Lease) client() string {
-	if version := l.behavior().Version; version != "" {
+	if version := l.Behavior().Version; version != "" {
 		return "This answer is for " + version + "."
 	}
 	return ""
@@ -121,11 +120,12 @@ func (l *Lease) client() string {
 
 func (s *system) longestSection() time.Duration { return cmp.Or(s.maxSection, longest) }
 
-func (l *Lease) behavior() *lockspec.Behavior { return l.rules().behavior.With(l.ClientOption) }
+// Behavior returns what the system does, given the lease's ClientOption. The caller must not change it.
+func (l *Lease) Behavior() *Behavior { return l.rules().behavior.With(l.ClientOption) }
 
 var (
-	wholeLease = lockspec.Fraction{Numerator: 1, Denominator: 1}
-	noRules    = system{behavior: lockspec.Behavior{Loss: lockspec.Loss{Patience: wholeLease}}}
+	wholeLease = Fraction{Numerator: 1, Denominator: 1}
+	noRules    = system{behavior: Behavior{Loss: Loss{Patience: wholeLease}}}
 )
 
 // longestIntSetting is the longest time that a Java int of milliseconds holds.

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"fence/internal/lockspec"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/internal/usererr"
@@ -25,7 +24,7 @@ type variant struct {
 	remedy func(*Lease) string
 	// paste returns that remedy as comments to add to the settings, or nil if the lease does not need it.
 	paste            func(*Lease) []string
-	requires, detail string // see lockspec.Risk
+	requires, detail string // see Risk
 }
 
 // option returns the client option that rules the variant out.
@@ -110,7 +109,7 @@ func (l *Lease) variantRisks(g *Lease, c concern) (all []risk) {
 		return other.overlaps() && !g.overlaps()
 	}
 	for _, v := range l.rules().variants {
-		r := risk{Risk: lockspec.Risk{Name: v.name, Severity: lockspec.MayLose, Detail: v.detail}, isOfVariant: true}
+		r := risk{Risk: Risk{Name: v.name, Severity: MayLose, Detail: v.detail}, isOfVariant: true}
 		other, _ := l.in(v).granted()
 		harm := c.harm(g, &other)
 		if harm != "" {
@@ -119,14 +118,14 @@ func (l *Lease) variantRisks(g *Lease, c concern) (all []risk) {
 		// A fence covers the shorter lease too. A watchdog covers only the lease that was asked for.
 		isCovered := c.outlasts(g) && (l.rules().worker == "" || v.asGiven || other.Lasts >= g.Lasts)
 		if addsOverlap(v) || c.outlasts(&other) && !isCovered {
-			r.Severity, r.Mark, harm = lockspec.MayOverlap, v.mark, twoLeaders
+			r.Severity, r.Mark, harm = MayOverlap, v.mark, twoLeaders
 		}
 		if harm == "" {
 			continue
 		}
 		r.claim = v.when + ", " + harm
 		if v.asGiven && addsOverlap(v) {
-			r.Severity, r.headline = lockspec.Unsafe, "Unsafe: "+v.when+", "+allowsTwo+"."
+			r.Severity, r.headline = Unsafe, "Unsafe: "+v.when+", "+allowsTwo+"."
 		}
 		if v.remedy != nil {
 			r.Remedy, r.isPasted = v.remedy(g), g.canPaste() && v.paste(g) != nil
@@ -142,7 +141,7 @@ func (l *Lease) variantRisks(g *Lease, c concern) (all []risk) {
 			return c.harm(g, fix) == "" && (c.outlasts(g) || !c.outlasts(fix))
 		})
 		r.Remedy = l.recommend("There, use ", r.fix)
-		if r.fix != nil && r.Severity == lockspec.MayLose && r.fix.Deadline > g.Deadline {
+		if r.fix != nil && r.Severity == MayLose && r.fix.Deadline > g.Deadline {
 			r.Remedy = "There, use a " + l.deadlineName() + " of " + Seconds(r.fix.Deadline) + " and a " +
 				l.leaseName() + " of at least " + Seconds(r.fix.Lasts) + "."
 		}
@@ -179,8 +178,8 @@ func (l *Lease) deadlineName() string { return cmp.Or(l.rules().deadlineName, "d
 // Such a client has another syntax too.
 func (l *Lease) withOwnPeriod() *system {
 	s := *l.rules()
-	s.hazards = append(slices.Clone(s.hazards), hazard{Risk: lockspec.Risk{Name: "other-client",
-		Severity: lockspec.MayLose, Text: "The figures assume another client, because " + s.behavior.Client +
+	s.hazards = append(slices.Clone(s.hazards), hazard{Risk: Risk{Name: "other-client",
+		Severity: MayLose, Text: "The figures assume another client, because " + s.behavior.Client +
 			" derives the renewal period from the lease."}})
 	s.renewals, s.paste, s.behavior.Client = 0, nil, "renewals every "+Seconds(l.Retry)
 	return &s

@@ -6,7 +6,6 @@ import (
 	"fence/fencekit/clock"
 	"fence/fencekit/dist"
 	"fence/fencekit/trace"
-	"fence/internal/private"
 )
 
 // NodeID is the place of a node in [Config.Nodes], from 0.
@@ -33,14 +32,18 @@ type Process interface {
 
 // Env is all that a process sees of the world.
 type Env struct {
-	retriesLeft
 	w    *world
 	self NodeID
 }
 
-// retriesLeft is decremented by a process that resends a message whose earlier copy may still arrive. Such copies can
-// keep a run busy for ever with few messages in flight, so the run ends when the number is negative.
-type retriesLeft = private.Field[*int]
+// Retry records that the process resends a message whose earlier copy may still arrive. Such copies can keep a run busy
+// for ever with few messages in flight, so a run ends after 100,000 retries, or at once if the retry is hopeless.
+func (e *Env) Retry(isHopeless bool) {
+	e.w.retriesLeft--
+	if isHopeless {
+		e.w.retriesLeft = -1
+	}
+}
 
 // Self returns the node that the process runs on.
 func (e *Env) Self() NodeID { return e.self }

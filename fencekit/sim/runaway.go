@@ -9,7 +9,7 @@ import (
 // The limits of a run that may be out of control. Each is raised by the number of links.
 const (
 	manyFlying  = 100_000 // messages in flight, above which [world.mayFinish] decides
-	mostRetries = 100_000 // see [retriesLeft]
+	mostRetries = 100_000 // see [Env.Retry]
 )
 
 // mayFinish reports whether a run with many messages in flight may still finish. Their number alone does not decide

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"fence/fencekit/sweepspec"
+	"fence/internal/colname"
 	"fence/internal/sliceutil"
 	"fence/plots"
 )
@@ -44,9 +44,9 @@ func bars(f Figure) (*plots.Figure, error) {
 		return nil, err
 	}
 	if keys := slices.Concat([]string{x}, by, f.facetColumns()); t.combinations(keys...) < t.f.Rows() {
-		quoted := sliceutil.Map(keys, func(name string) string { return strconv.Quote(sweepspec.Bare(name)) })
+		quoted := sliceutil.Map(keys, func(name string) string { return strconv.Quote(colname.Bare(name)) })
 		return nil, fmt.Errorf("study: bars: several rows belong to one bar; name the column in which they differ "+
-			"with By, or average them first with GroupBy(%s).Mean(%q)", strings.Join(quoted, ", "), sweepspec.Bare(y))
+			"with By, or average them first with GroupBy(%s).Mean(%q)", strings.Join(quoted, ", "), colname.Bare(y))
 	}
 	if f.stacked && slices.Contains(by, "posture") && t.combinations("posture") > 1 {
 		t = t.noting("postures are alternatives, so the total height of a stack is not the result of any of them")

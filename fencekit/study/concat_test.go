@@ -33,7 +33,7 @@ func TestConcatAlignsTimesInAnyUnitAndOrder(t *testing.T) {
 			checkClose(t, "margins", got, []float64{0, 1001, 0, 1001})
 			c := both.column("abort_pct")
 			if (i == 0 || j == 0) &&
-				(!both.has("margin_ms") || c.Label() != swept.Label() || c.Role() != swept.Role()) {
+				(!both.f.Has("margin_ms") || c.Label() != swept.Label() || c.Role() != swept.Role()) {
 				t.Errorf("tables %d and %d lose the sweep's columns:\n%v", i, j, both)
 			}
 		}

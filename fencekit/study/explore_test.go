@@ -60,7 +60,7 @@ func TestARuleNamesItsColumn(t *testing.T) {
 	for rows, suffix := range map[string]string{"rows=means": "_pct", "rows=runs": ""} {
 		table := SweepFamily(&election.Family, "algorithm=ring", "runs=2", rows)
 		for _, word := range []string{election.NoCircle, label.Rule(election.NoCircle), "termination"} {
-			if got := table.Select(word); !got.has("violated_no_election_circles" + suffix) {
+			if got := table.Select(word); !got.f.Has("violated_no_election_circles" + suffix) {
 				t.Errorf("%s: %q selects %v", rows, word, got.f.Columns())
 			}
 		}

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"fence/fencekit/internal/usermodel"
+	"fence/fencekit"
 	"fence/fencekit/lease"
 )
 
@@ -40,7 +40,7 @@ func TestAPanicNamesItsRowAndLine(t *testing.T) {
 func TestAPanicInFenceIsNotBlamedOnTheUser(t *testing.T) {
 	for _, m := range []Model{With(mine), With(mine, noFaults), With(mine, destroyed)} {
 		for _, early := range []bool{false, true} {
-			job := usermodel.Job{Params: lease.Default(), Postures: m.postures()[:1], Margins: [][]time.Duration{{0}}}
+			job := fencekit.UserJob{Params: lease.Default(), Postures: m.postures()[:1], Margins: [][]time.Duration{{0}}}
 			job.Params.EarlyRelease = early
 			func() {
 				defer func() {

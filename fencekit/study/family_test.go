@@ -125,7 +125,7 @@ func TestExpressionsKeepTheirText(t *testing.T) {
 	if got, want := table.parameters, []string{"algorithm", "n", "lease_ms", "renew"}; !slices.Equal(got, want) {
 		t.Errorf("got the parameters %q, want %q", got, want)
 	}
-	if table.has("retry") || table.has("retry_ms") {
+	if table.f.Has("retry") || table.f.Has("retry_ms") {
 		t.Error("a knob with one expression has a column")
 	}
 	texts := strings.Join(textsIn(table.Plot("lease", "renewals_per_hour").By("renew")), "\n")

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"fence/fencekit/frame"
-	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -46,7 +45,7 @@ func (t Table) Filter(keep func(Record) bool) Table {
 	read := sliceutil.Map(d.read, func(in *input) frame.Column { return in.column })
 	remark := fmt.Sprintf("only %s of %s", frame.Grouped(int64(n)), frame.Counted(len(kept), "row"))
 	if len(read) > 0 {
-		words := sliceutil.Map(read, func(c frame.Column) string { return rowinfo.LabelOf(c).Words })
+		words := sliceutil.Map(read, func(c frame.Column) string { return c.Heading().Words })
 		remark += ", chosen by " + textutil.Join(sliceutil.Distinct(words), "and")
 	}
 	return t.keeping(kept, read...).notingStep(remark).notingGaps(gaps)

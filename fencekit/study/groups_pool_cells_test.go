@@ -14,7 +14,6 @@ import (
 	"fence/fencekit/mutex"
 	"fence/fencekit/ordering"
 	"fence/fencekit/protocol"
-	"fence/internal/experiment/rareresult"
 	"fence/internal/sliceutil"
 	"fence/internal/testenv"
 )
@@ -52,8 +51,8 @@ func TestPooledPartsHaveTheCaveatsOfOneSweep(t *testing.T) {
 
 func TestAPooledShareCountsOnlyDecidedRuns(t *testing.T) {
 	const column, words = "violated_no_version_skipped_pct", "algorithm=snapshots n=3"
-	got := rareresult.LimitsOf(inParts(&ordering.Family, 3, 10, words).GroupBy("algorithm").Mean(column).f, column, 0)
-	want := rareresult.LimitsOf(inParts(&ordering.Family, 1, 30, words).f, column, 0)
+	got := inParts(&ordering.Family, 3, 10, words).GroupBy("algorithm").Mean(column).f.Limits(column, 0)
+	want := inParts(&ordering.Family, 1, 30, words).f.Limits(column, 0)
 	if math.Abs(got.Estimate-want.Estimate) > 1e-9 {
 		t.Errorf("the parts give %v, and one sweep %v", got, want)
 	}
@@ -66,9 +65,9 @@ func TestSumsAreNotUsedForAnotherValue(t *testing.T) {
 		return 2 * x
 	})
 	pooled := all.GroupBy("algorithm").Mean("messages_per_entry")
-	want := 2 * rareresult.LimitsOf(pooled.f, "messages_per_entry", 0).Estimate
+	want := 2 * pooled.f.Limits("messages_per_entry", 0).Estimate
 	all.f = evidence.WithValues(all.f, all.column("messages_per_entry"), doubled)
-	got := rareresult.LimitsOf(all.GroupBy("algorithm").Mean("messages_per_entry").f, "messages_per_entry", 0).Estimate
+	got := all.GroupBy("algorithm").Mean("messages_per_entry").f.Limits("messages_per_entry", 0).Estimate
 	if math.Abs(got-want) > 1e-9*want {
 		t.Errorf("got %v, want %v", got, want)
 	}
@@ -82,8 +81,8 @@ func TestPooledRareTrialsLowerTheLimitOfAnUnseenEvent(t *testing.T) {
 			"sampling=rare trials=%d seed=first:%d", trials, seed))
 	}
 	all := Concat("", sliceutil.Map(sliceutil.UpTo(8), func(i int) Table { return sweep(2048, 1+2048*i) })...)
-	got := rareresult.LimitsOf(all.GroupBy("posture").Mean(column).f, column, 0)
-	want := rareresult.LimitsOf(sweep(8*2048, 1).f, column, 0)
+	got := all.GroupBy("posture").Mean(column).f.Limits(column, 0)
+	want := sweep(8*2048, 1).f.Limits(column, 0)
 	if !math.IsNaN(got.Estimate) || !math.IsNaN(want.Estimate) || math.Abs(got.High-want.High) > want.High/5 {
 		t.Errorf("the parts give %v, and one sweep %v, want only upper limits that are close", got, want)
 	}
@@ -106,8 +105,8 @@ func TestReleasedSumsKeepTheirMeaning(t *testing.T) {
 		{"mutex", "algorithm", "handover_delay",
 			inParts(&mutex.Family, 1, 100, "algorithm=coordinator n=4 load=0.5")},
 	} {
-		got := rareresult.LimitsOf(releasedParts("0.10.0", c.name).GroupBy(c.by).Mean(c.column).f, c.column, 0)
-		want := rareresult.LimitsOf(c.whole.f, c.column, 0)
+		got := releasedParts("0.10.0", c.name).GroupBy(c.by).Mean(c.column).f.Limits(c.column, 0)
+		want := c.whole.f.Limits(c.column, 0)
 		if !(math.Abs(got.Low-want.Low)+math.Abs(got.High-want.High) < (want.High-want.Low)/100) {
 			t.Errorf("%s: the parts give %v, and one sweep %v", c.name, got, want)
 		}
@@ -118,9 +117,9 @@ func TestReleasedPartsStillPool(t *testing.T) {
 	read := func(name string) Table { return releasedParts("0.9.0", name) }
 	const column = "work_destroyed_per_write"
 	pooled := read("rare").GroupBy("posture").Mean(column, "trials")
-	got := rareresult.LimitsOf(pooled.f, column, 0)
-	want := rareresult.LimitsOf(sweepWith("postures=check pause=lognormal(20ms,1) sources=pauses sampling=rare "+
-		"trials=40960").f, column, 0)
+	got := pooled.f.Limits(column, 0)
+	want := sweepWith("postures=check pause=lognormal(20ms,1) sources=pauses sampling=rare "+
+		"trials=40960").f.Limits(column, 0)
 	if math.Abs(got.Estimate/want.Estimate-1) > 0.01 || pooled.column("trials").Text(0) != "40960" {
 		t.Errorf("%s trials give %v, and one sweep %v", pooled.column("trials").Text(0), got, want)
 	}

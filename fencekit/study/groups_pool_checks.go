@@ -22,7 +22,7 @@ func (g Groups) checkGroups(method string, columns ...string) {
 	if len(columns) == 0 {
 		columns = swept[:1]
 	}
-	for _, name := range sliceutil.Where(columns, g.t.has) {
+	for _, name := range sliceutil.Where(columns, g.t.f.Has) {
 		g.checkColumn(method, g.t.column(name), swept)
 	}
 }

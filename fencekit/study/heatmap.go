@@ -5,7 +5,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
-	"fence/fencekit/sweepspec"
+	"fence/internal/colname"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots"
@@ -78,7 +78,7 @@ func (f Figure) heatmapFacets() (Table, plots.Facets) {
 
 // combining adds a column that names each row's values of several others, and returns its name.
 func (t Table) combining(columns []string) (Table, string) {
-	name := textutil.Join(sliceutil.Map(columns, sweepspec.Bare), "and")
+	name := textutil.Join(sliceutil.Map(columns, colname.Bare), "and")
 	names := sliceutil.Map(sliceutil.UpTo(t.f.Rows()), func(i int) string { return t.describe(columns, i) })
 	t.f = nb.Must(t.f.With(frame.Strings(name, names)))
 	return t, name

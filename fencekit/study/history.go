@@ -2,13 +2,12 @@ package study
 
 import (
 	"fence/fencekit"
-	"fence/fencekit/internal/usermodel"
 	"fence/fencekit/lease"
 )
 
 // askedHistory returns the largest arguments of RecentWrites and RecentPauses in a few trials of a sweep. All rows get
 // the same answer, so that rows which differ only in a [Param] share their warm-up and stay paired.
-func (m Model) askedHistory(combinations []fencekit.Experiment) (most usermodel.History) {
+func (m Model) askedHistory(combinations []fencekit.Experiment) (most fencekit.UserHistory) {
 	if m.ofKind(kindPosture) == nil {
 		return most
 	}
@@ -22,7 +21,7 @@ func (m Model) askedHistory(combinations []fencekit.Experiment) (most usermodel.
 }
 
 // askedIn is askedHistory for one combination. Its seeds are fixed, so that the parts of a cluster run agree.
-func (m Model) askedIn(e fencekit.Experiment) usermodel.History {
+func (m Model) askedIn(e fencekit.Experiment) fencekit.UserHistory {
 	const seeds = 4
 	defer func() { _ = recover() }() // if the sweep's own seeds fail too, it reports that with the row
 	e.SetModel(m.outline())

@@ -103,7 +103,7 @@ func TestLanesAfterAnInputFileHasChanged(t *testing.T) {
 
 func TestPosturesNamedLikeDurations(t *testing.T) {
 	table := With(Posture("250ms", mine.send), Posture("500ms", mine.send)).Sweep("postures=250ms,500ms", "trials=1")
-	if got := table.Where("posture", "500ms").log(1).Header.Posture; got != "500ms" || table.has("posture_ms") {
+	if got := table.Where("posture", "500ms").log(1).Header.Posture; got != "500ms" || table.f.Has("posture_ms") {
 		t.Errorf("got the posture %q and the parameters %v", got, table.parameters)
 	}
 }

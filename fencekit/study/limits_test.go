@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"fence/fencekit/locks"
-	"fence/internal/experiment/rareresult"
 	"fence/internal/testenv"
 )
 
@@ -27,7 +26,7 @@ func TestIntervalsCoverEventsInClusters(t *testing.T) {
 			empty++
 		}
 		for _, name := range names {
-			if v, want := rareresult.LimitsOf(small.f, name, 0), truth.Floats(name)[0]; v.Low <= want && want <= v.High {
+			if v, want := small.f.Limits(name, 0), truth.Floats(name)[0]; v.Low <= want && want <= v.High {
 				covered[name]++
 			}
 		}
@@ -57,8 +56,8 @@ func TestUnseenWritesOfLocksHaveNoLimit(t *testing.T) {
 	}
 	pooled := Concat("", part(0), part(1)).GroupBy("lease").Mean("stale_per_hour", "lost_per_hour")
 	for _, table := range []Table{part(0), pooled} {
-		stale := rareresult.LimitsOf(table.f, "stale_per_hour", 0)
-		lost := rareresult.LimitsOf(table.f, "lost_per_hour", 0)
+		stale := table.f.Limits("stale_per_hour", 0)
+		lost := table.f.Limits("lost_per_hour", 0)
 		if stale.Estimate != 0 || !math.IsNaN(stale.High) || !(lost.High > 0) {
 			t.Errorf("got the stale writes %v and the losses %v, want a limit only for the losses", stale, lost)
 		}
@@ -97,7 +96,7 @@ func TestASumHasTheSameLimitsEverywhere(t *testing.T) {
 func TestPosturesArePairedByDefault(t *testing.T) {
 	const words, ratio = "postures=unprotected,check trials=200", "unlocked_applied_per_million_ratio"
 	got, want := sweepWith(words).Select(ratio), sweepWith(words+" versus=posture:unprotected").Select(ratio)
-	if a, b := rareresult.LimitsOf(got.f, ratio, 1), rareresult.LimitsOf(want.f, ratio, 1); a != b {
+	if a, b := got.f.Limits(ratio, 1), want.f.Limits(ratio, 1); a != b {
 		t.Errorf("got %v, and %v with versus", a, b)
 	}
 }

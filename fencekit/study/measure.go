@@ -34,7 +34,7 @@ func isUncertain(c frame.Column) bool { return isStatistic(c) && !c.Role().Limit
 // limitsOf returns the columns that hold the limits of a column, and false if the table lacks one of them.
 func (t Table) limitsOf(c frame.Column) (low, high frame.Column, ok bool) {
 	lowName, highName := evidence.LimitNames(c)
-	if !t.has(lowName) || !t.has(highName) {
+	if !t.f.Has(lowName) || !t.f.Has(highName) {
 		return low, high, false
 	}
 	low, high = t.column(lowName), t.column(highName)
@@ -46,7 +46,7 @@ func (t Table) limitsOf(c frame.Column) (low, high frame.Column, ok bool) {
 func (t Table) withLimitsOfSums(words ...string) Table {
 	for _, word := range words {
 		c, err := t.lookup(word)
-		if err != nil || !isSum(c) || t.has(c.Name+"_low") || !t.has("trials") {
+		if err != nil || !isSum(c) || t.f.Has(c.Name+"_low") || !t.f.Has("trials") {
 			continue
 		}
 		for _, end := range []string{"_low", "_high"} {
@@ -63,7 +63,7 @@ func (t Table) withLimitsOfSums(words ...string) Table {
 			role := frame.Role{Kind: frame.RoleTotal, Level: perTrial.Role().Level, Limit: true}
 			t.f = nb.Must(t.f.With(limit.WithRole(role))).WithNotes(perTrial.Notes, limit.Name)
 		}
-		if t.has(c.Name + "_high") {
+		if t.f.Has(c.Name + "_high") {
 			t.f = recorded.Converted(t.f, c.Name, c.Name+"_per_trial")
 		}
 	}
@@ -81,7 +81,7 @@ func (t Table) isUnequalSum(c frame.Column) bool {
 			sizes[n] = true
 		}
 	}
-	return len(sizes) > 1 || c.Role().Unequal || t.has("trials") && t.combinations("trials") > 1
+	return len(sizes) > 1 || c.Role().Unequal || t.f.Has("trials") && t.combinations("trials") > 1
 }
 
 // insteadOfSum says what to use in place of a sum: the corresponding column with an interval, if there is one.

@@ -30,7 +30,7 @@ func TestSumsOverUnequalTrials(t *testing.T) {
 		}
 	}
 	table.Where("margin", "0s").Bars("posture", "work_destroyed")
-	if table.Select("abort_pct").has("trials") || small().Select("work_destroyed").has("trials") {
+	if table.Select("abort_pct").f.Has("trials") || small().Select("work_destroyed").f.Has("trials") {
 		t.Error("Select keeps trials although the rows can be compared")
 	}
 }
@@ -84,7 +84,7 @@ func TestSumsOverUnequalRuns(t *testing.T) {
 	const sum = "unfinished_takeovers"
 	both := Concat("", leaderSweep("crash-every=exp(5s)", "runs=2"), leaderSweep("crash-every=exp(9s)", "runs=4"))
 	wantAll(t, "the plot", mistake(func() { both.Bars("crash-every", sum) }), "differ in their number of trials")
-	if !both.Select(sum).has("runs") {
+	if !both.Select(sum).f.Has("runs") {
 		t.Error("Select drops the number of runs")
 	}
 	perRun := func(r Record) float64 { return r.Float(sum) / r.Float("runs") }

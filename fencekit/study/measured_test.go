@@ -11,8 +11,8 @@ import (
 
 	"fence/fencekit/election"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/nb"
-	"fence/internal/experiment/rowinfo"
 )
 
 // wantShown checks that a text is in the picture, and another in the caption.
@@ -115,7 +115,7 @@ func TestACDFEndsAtTheShareThatFinished(t *testing.T) {
 			}
 		}
 	}
-	text := rowinfo.Omission{Omitted: 10 - int64(finished), Total: 10, Noun: "runs",
+	text := evidence.Omission{Omitted: 10 - int64(finished), Total: 10, Noun: "runs",
 		Causes: []string{"unfinished"}}.String()
 	wantShown(t, runs.Select("leaderless_ms").CDF("leaderless_ms"), text, text)
 

@@ -10,8 +10,7 @@ import (
 	"gonum.org/v1/plot"
 
 	"fence/fencekit/frame"
-	"fence/fencekit/sweepspec"
-	"fence/internal/experiment/rowinfo"
+	"fence/internal/colname"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots"
@@ -73,10 +72,10 @@ func namesByValue(names []string, parts []*part) (entries []plots.ValueStyle, er
 		found := ""
 		for _, p := range parts {
 			for _, c := range p.nameableColumns() {
-				values = append(values, sweepspec.AllTyped(c)...)
-				column, key := rowinfo.ColumnKey(c.Name), valueKey(c, sweepspec.Bare(c.Name), text)
+				values = append(values, c.TypedValues()...)
+				column, key := colname.Key(c.Name), valueKey(c, colname.Bare(c.Name), text)
 				_, notNumber := strconv.ParseFloat(text, 64)
-				lacksUnit = lacksUnit || name != "" && notNumber == nil && rowinfo.TimeIn(c) != 0
+				lacksUnit = lacksUnit || name != "" && notNumber == nil && c.TimeUnit() != 0
 				if key == "" || name == "" || found == column {
 					continue
 				}
@@ -131,7 +130,7 @@ func (p *part) hasValue(v plots.ValueStyle) bool {
 			return sameValue(own, v)
 		})
 	}
-	_, keys := rowinfo.CombinedKeys(p.t.f, p.t.columnsOfValue(v)...)
+	_, keys := p.t.f.CombinedKeys(p.t.columnsOfValue(v)...)
 	return slices.Contains(keys, v.Value)
 }
 
@@ -164,7 +163,7 @@ func (f Figure) isLanes() bool { return f.wrapped != nil && f.y.column.Name == "
 
 // laneTicks converts the arguments of Names to labels on the axis of the lanes.
 func (a axis) laneTicks(names []string) (ticks []plot.Tick) {
-	lanes := sweepspec.AllTyped(a.column)
+	lanes := a.column.TypedValues()
 	for i, name := range names {
 		lane, label, isPair := strings.Cut(name, "=")
 		switch at := slices.Index(lanes, lane); {

@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/protocol"
 	"fence/fencekit/sweepspec"
+	"fence/internal/colname"
 	"fence/internal/testenv"
 )
 
@@ -32,7 +33,7 @@ func checkSpellings(t *testing.T, table Table, parameter, value, measure string)
 	t.Helper()
 	var c frame.Column
 	for _, name := range table.parameters {
-		if strings.TrimSuffix(sweepspec.Bare(name), "_ppm") == parameter {
+		if strings.TrimSuffix(colname.Bare(name), "_ppm") == parameter {
 			c = frame.Must(table.f.Column(name))
 		}
 	}

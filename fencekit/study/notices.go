@@ -1,20 +1,19 @@
 package study
 
 import (
-	"fence/internal/experiment/rowinfo"
 	"fence/plots"
 )
 
 // notingUnevenTimes returns the figure's table, with a remark if timestamps are drawn as categories.
 func (f Figure) notingUnevenTimes() Table {
 	const remark = "the timestamps are drawn at equal distances, whatever the time between them"
-	switch isOnX := rowinfo.HasTimes(f.x.column); {
+	switch isOnX := f.x.column.HasTimes(); {
 	case f.chart == curveChart && isOnX && !f.x.isClock:
-		if err := rowinfo.AmbiguousDate(f.x.column); err != nil {
+		if err := f.x.column.CheckDateOrder(); err != nil {
 			return f.t.noting(remark + ", because " + err.Error())
 		}
 		return f.t.noting(remark + "; for a time axis, write all of them with a date, and all or none with a zone")
-	case f.chart == barChart && isOnX, f.chart == heatmapChart && (isOnX || rowinfo.HasTimes(f.y.column)):
+	case f.chart == barChart && isOnX, f.chart == heatmapChart && (isOnX || f.y.column.HasTimes()):
 		return f.t.noting(remark)
 	}
 	return f.t

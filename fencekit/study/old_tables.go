@@ -6,7 +6,6 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
-	"fence/internal/experiment/tailcaveat"
 )
 
 // Versions up to 0.5.0 stored no notes. This file recovers those that follow from a table's columns, its origin and its
@@ -15,7 +14,7 @@ import (
 // withAllNotes prepares a frame for a table. If it has no notes, it gets those that follow from its columns.
 func withAllNotes(f frame.Frame) frame.Frame {
 	if f.Notes() == nil {
-		f = tailcaveat.WithBasisNotes(evidence.FromColumns(f, nil)).WithCaption(f.Caption())
+		f = evidence.WithBasisNotes(evidence.FromColumns(f, nil)).WithCaption(f.Caption())
 	}
 	return withCaptionAsNote(f)
 }
@@ -35,7 +34,7 @@ func withOldNotes(f frame.Frame, o origin, summary, horizon string) frame.Frame 
 		f = evidence.AddWhere(f, isLowered, func(int) []frame.Note { return notes })
 	}
 	if o.text("sampling") != "" {
-		f = evidence.Add(f, evidence.Doubt(evidence.Tails, tailcaveat.AssumedTails, 0))
+		f = evidence.Add(f, evidence.Doubt(evidence.Tails, evidence.AssumedTails, 0))
 	}
 	return withOldRepetitions(f, o)
 }

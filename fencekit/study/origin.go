@@ -11,8 +11,8 @@ import (
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/nb"
 	"fence/fencekit/protocol"
+	"fence/fencekit/sweepspec"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/provenance"
 	"fence/internal/input/infile"
 	"fence/internal/input/jsonobject"
 	"fence/internal/input/textfile"
@@ -92,7 +92,7 @@ func (s *source) origin() origin {
 	if len(s.model.options) > 0 {
 		receiver = goCall("study.With", s.model.arguments(), nil)
 	}
-	record := provenance.OfGrid(s.grid.Combinations, s.whole)
+	record := sweepspec.RecordGrid(s.grid.Combinations, s.whole)
 	return s.model.sweepOrigin(goCall(receiver+".Sweep", nil, s.words), s.grid.Experiment.Seed, record, s.files)
 }
 
@@ -104,13 +104,13 @@ func (m Model) familyOrigin(f *protocol.Family, builtIn bool, args []string, o p
 		receiver = goCall("study.With", m.arguments(), nil)
 	}
 	command := goCall(receiver+".SweepFamily", []string{f.Name}, args)
-	members := m.sweepOrigin(command, provenance.FamilySeed(o), provenance.OfCosts(f, o, rows), files).without()
+	members := m.sweepOrigin(command, sweepspec.FamilySeed(o), sweepspec.RecordCosts(f, o, rows), files).without()
 	return originOf(append(members, member("builtin", builtIn))...)
 }
 
-func (m Model) sweepOrigin(command string, seed uint64, record provenance.Record, files []sweepcache.File) origin {
+func (m Model) sweepOrigin(command string, seed uint64, record sweepspec.Record, files []sweepcache.File) origin {
 	for _, file := range files {
-		record.Inputs = append(record.Inputs, provenance.NewInput(file.Name, file.Digest))
+		record.Inputs = append(record.Inputs, sweepspec.NewInput(file.Name, file.Digest))
 	}
 	record.Inputs = sliceutil.Distinct(record.Inputs)
 	head := []jsonobject.Member{member("program", trace.Program), member("command", command), member("seed", seed)}
@@ -144,11 +144,11 @@ func fileOrigin(recorded origin, path string, parameters []string) origin {
 		return recorded
 	}
 	digest, _ := infile.Sum(path)
-	input := provenance.NewInput(path, digest)
+	input := sweepspec.NewInput(path, digest)
 	return originOf(slices.Concat([]jsonobject.Member{
 		member("program", cmp.Or(recorded.text("program"), trace.Program)),
 		member("command", goCall("study.Read", nil, append([]string{input.Name}, parameters...))),
-		member("inputs", []provenance.Input{input}),
+		member("inputs", []sweepspec.Input{input}),
 	}, recorded.without("program", "command", "inputs"))...)
 }
 
@@ -157,11 +157,11 @@ func (o origin) corrected(rows frame.Frame) origin {
 	if o.text("varied") != "" {
 		return o
 	}
-	params, varied, ok := provenance.Corrected(o.text("params"), rows)
+	params, varied, ok := sweepspec.CorrectParams(o.text("params"), rows)
 	if !ok {
 		return o
 	}
-	return originOf(append(o.without("params"), provenance.Record{Params: params, Varied: varied}.Members()...)...)
+	return originOf(append(o.without("params"), sweepspec.Record{Params: params, Varied: varied}.Members()...)...)
 }
 
 // recordedOrigin reads the .meta.json file of a data file. It ignores errors, because frame.ReadFile has already
@@ -182,7 +182,7 @@ func recordedOrigin(path string) origin {
 
 // goCall formats a call whose arguments are some names followed by some strings.
 func goCall(function string, names, texts []string) string {
-	texts = provenance.Arguments(texts)
+	texts = sweepspec.HideFolders(texts)
 	return function + "(" + strings.Join(slices.Concat(names, sliceutil.Map(texts, strconv.Quote)), ", ") + ")"
 }
 
@@ -228,7 +228,7 @@ func (o origin) text(key string) string {
 }
 
 // inputs returns the input files that the origin records.
-func (o origin) inputs() (inputs []provenance.Input) {
+func (o origin) inputs() (inputs []sweepspec.Input) {
 	if json.Unmarshal([]byte(o.text("inputs")), &inputs) != nil {
 		return nil
 	}

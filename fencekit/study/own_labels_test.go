@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
-	"fence/internal/experiment/rowinfo"
 )
 
 func TestOwnColumnsAreNotLabelledAsWrites(t *testing.T) {
@@ -27,7 +26,7 @@ func TestOwnColumnsAreNotLabelledAsWrites(t *testing.T) {
 		{swept.Summarise(frame.Sum("sent").As("sent")), "sent", "writes sent"},
 		{swept.Mean("refused_per_trial"), "refused_per_trial", "writes refused per trial"},
 	} {
-		if got := rowinfo.LabelOf(c.table.column(c.name)).Words; got != c.want {
+		if got := c.table.column(c.name).Heading().Words; got != c.want {
 			t.Errorf("%s has the label %q, want %q", c.name, got, c.want)
 		}
 	}

@@ -6,8 +6,9 @@ import (
 	"slices"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/sweepspec"
-	"fence/internal/experiment/rowinfo"
+	"fence/internal/colname"
 	"fence/plots"
 )
 
@@ -31,7 +32,7 @@ import (
 func (t Table) Plot(x, y string) Figure {
 	t = t.asking(x, y).withNumbers(x)
 	var unixTimes frame.Column
-	if stamps, ok := rowinfo.UnixTimes(t.column(x)); ok {
+	if stamps, ok := t.column(x).FormatUnixTimes(); ok {
 		unixTimes = t.column(x)
 		t = t.withColumn(stamps)
 	}
@@ -39,9 +40,9 @@ func (t Table) Plot(x, y string) Figure {
 	f.unixTimes = unixTimes
 	f.kind, f.chart = "a plot", curveChart
 	f.can = hasAxes | hasSeries | hasFacets | hasIntervals | hasPoints
-	_, f.x.isClock = rowinfo.TimesOf(f.x.column)
+	_, f.x.isClock = f.x.column.TimeAxis()
 	f.x.wrapped = f.x.isClock // the chart adds the day and the zone to the label
-	f.steps = rowinfo.StepEnds(t.f, f.x.column.Name) != ""
+	f.steps = evidence.StepEnds(t.f, f.x.column.Name) != ""
 	return f
 }
 
@@ -141,7 +142,7 @@ func (t Table) possibleParameters(result string) (names []string) {
 func (t Table) labelPositions(column string, values []any) (positions []float64, err error) {
 	c := t.column(column)
 	for _, v := range values {
-		rows, err := sweepspec.Rows(c, sweepspec.Bare(column), fmt.Sprint(v))
+		rows, err := sweepspec.Rows(c, colname.Bare(column), fmt.Sprint(v))
 		switch {
 		case err != nil:
 			return nil, fmt.Errorf("study: LabelPoints: %w", err)

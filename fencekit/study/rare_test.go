@@ -109,7 +109,7 @@ func TestLeastTakesARatePerYear(t *testing.T) {
 func TestPlainTablesGetTheNewRatesOnRequest(t *testing.T) {
 	plain := Sweep("margin=0s,1s", "trials=50")
 	fenced := plain.Where("posture", "fencing")
-	if plain.has("work_destroyed_per_year") || strings.Contains(fenced.String(), "sampling") {
+	if plain.f.Has("work_destroyed_per_year") || strings.Contains(fenced.String(), "sampling") {
 		t.Errorf("got %v", plain)
 	}
 	asked := plain.Select("work_destroyed_per_year", "refused_per_write")
@@ -160,7 +160,7 @@ func TestNothingIgnoresTheWeights(t *testing.T) {
 func TestUnitsDoNotDependOnTheSampling(t *testing.T) {
 	plain, rare := Sweep("trials=20"), Sweep("trials=20", "sampling=rare")
 	for _, name := range rare.f.Columns() {
-		if !plain.has(name) && !strings.Contains(name, "_per_") {
+		if !plain.f.Has(name) && !strings.Contains(name, "_per_") {
 			continue
 		}
 		if got, want := plain.Select(name).column(name).Meta.Unit, rare.column(name).Meta.Unit; got != want {

@@ -10,7 +10,6 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
-	"fence/internal/experiment/rowinfo"
 )
 
 // printedBy returns what a call writes to standard output.
@@ -103,13 +102,13 @@ func TestDatesGetATimeAxis(t *testing.T) {
 	for _, dates := range [][]string{{"2026-01-05", "2026-03-20"}, {"2026/01/05", "2026/3/20"},
 		{"05/01/2026", "20/03/2026"}, {"1/5/2026", "3/20/2026"}, {"5.1.2026", "20.3.2026"},
 		{"5 Jan 2026", "20 March 2026"}, {"05/01/2026 00:00:00", "20/03/2026 00:00:00"}} {
-		times, ok := rowinfo.TimesOf(frame.Strings("day", dates))
+		times, ok := frame.Strings("day", dates).TimeAxis()
 		if !ok || times.Seconds[1]-times.Seconds[0] != 74*24*3600 {
 			t.Errorf("%q: got %v, want two times that are 74 days apart", dates, times.Seconds)
 		}
 	}
 	for _, cells := range [][]string{{"01/02/2026", "03/02/2026"}, {"13/01/2026", "01/14/2026"}, {"10-12", "11-13"}} {
-		if times, ok := rowinfo.TimesOf(frame.Strings("day", cells)); ok {
+		if times, ok := frame.Strings("day", cells).TimeAxis(); ok {
 			t.Errorf("%q: got the times %v", cells, times.Seconds)
 		}
 	}

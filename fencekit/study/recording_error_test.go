@@ -50,7 +50,7 @@ func TestMoreTrialsDoNotNarrowTheErrorOfARecording(t *testing.T) {
 		width := func(words ...string) float64 {
 			all := base.Sweep(append(words, "margin=0s,1s", "versus=margin:0s")...).GroupBy("margin").Mean(name)
 			w := all.Floats(name + "_high")[1] - all.Floats(name + "_low")[1]
-			if name == "unlocked_applied" && all.has("trials") {
+			if name == "unlocked_applied" && all.f.Has("trials") {
 				w /= all.Floats("trials")[1]
 			}
 			return w

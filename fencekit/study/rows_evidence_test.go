@@ -54,7 +54,7 @@ func moveRows(t *testing.T, r *rand.Rand, table Table) (method string, next Tabl
 		return method, table.Filter(func(row Record) bool {
 			return row.Duration("margin") <= first.Duration("margin") || r.IntN(2) == 0
 		})
-	case (method == "Join" || method == "joined") && !table.has("cost"):
+	case (method == "Join" || method == "joined") && !table.f.Has("cost"):
 		text := "Lease (s),Margin (s),cost\n"
 		for _, row := range table.Rows() {
 			line := fmt.Sprintf("%v,%v,1\n", row.Float("lease_s"), row.Float("margin_s"))
@@ -64,7 +64,7 @@ func moveRows(t *testing.T, r *rand.Rand, table Table) (method string, next Tabl
 			return method, table.Join(readText(t, text))
 		}
 		return method, readText(t, text).Join(table)
-	case method == "Unit" && table.has("cost"):
+	case method == "Unit" && table.f.Has("cost"):
 		return method, table.Unit("cost", "ms")
 	case method == "Save":
 		return method, savedAndRead(t, table)

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
-	"fence/internal/experiment/provenance"
+	"fence/fencekit/sweepspec"
 	"fence/internal/input/infile"
 	"fence/internal/sliceutil"
 )
@@ -47,7 +47,7 @@ func (t Table) isMadeFrom(path string) bool {
 			return true
 		}
 	}
-	var inputs []provenance.Input
+	var inputs []sweepspec.Input
 	for _, o := range t.origins() {
 		inputs = append(inputs, o.inputs()...)
 	}
@@ -55,8 +55,8 @@ func (t Table) isMadeFrom(path string) bool {
 		return false
 	}
 	digest, _ := infile.Sum(path)
-	own := provenance.NewInput(path, digest)
-	return slices.ContainsFunc(inputs, func(in provenance.Input) bool {
+	own := sweepspec.NewInput(path, digest)
+	return slices.ContainsFunc(inputs, func(in sweepspec.Input) bool {
 		return in.SHA256 == own.SHA256 && filepath.Base(in.Name) == filepath.Base(own.Name)
 	})
 }
@@ -71,7 +71,7 @@ func (t Table) hasDataOf(path string) bool {
 		return false // it is no list of flat rows, so it may hold more than the table
 	}
 	stored, _, err := readFile(path)
-	if err != nil || slices.ContainsFunc(stored.f.Columns(), func(name string) bool { return !t.has(name) }) {
+	if err != nil || slices.ContainsFunc(stored.f.Columns(), func(name string) bool { return !t.f.Has(name) }) {
 		return false
 	}
 	names := sliceutil.Where(stored.f.Columns(), func(name string) bool {

@@ -10,7 +10,6 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/protocol"
 	"fence/fencekit/sweepspec"
-	"fence/internal/experiment/knobcheck"
 	"fence/internal/notebook/sweepcache"
 	"fence/internal/sliceutil"
 )
@@ -116,7 +115,7 @@ func (m Model) idleInFamily(f *protocol.Family, words []string) (names []string)
 		words = each[0]
 	}
 	if c, err := sweepspec.ReadCosts(f, m.foldParams(words), sweepcache.For().Open); err == nil {
-		catchFailure(func() { names = knobcheck.Unused(context.Background(), f, c.Options) })
+		catchFailure(func() { names = f.UnusedKnobs(context.Background(), c.Options) })
 	}
 	return names
 }

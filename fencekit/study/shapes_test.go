@@ -84,7 +84,7 @@ func TestAnExtendedSweepAgreesWithOneSweep(t *testing.T) {
 			t.Errorf("%d trials first: the interval is %.2f times as wide as that of one sweep", first, ratio)
 		}
 		if got, want := csvOf(pooled, "sent", "trials"), csvOf(whole, "sent", "trials"); got != want ||
-			pooled.has("trials_low") {
+			pooled.f.Has("trials_low") {
 			t.Errorf("the totals are %q, want %q", got, want)
 		}
 		wantAll(t, "the caption", oneLine(pooled), "1,000 trials")
@@ -181,14 +181,14 @@ func TestMeasurementsBesideASimulation(t *testing.T) {
 	measured := readText(t, "algorithm,messages\nring,10\nring,12\nring,17\n", "algorithm")
 	simulated := SweepFamily(&election.Family, "algorithm=ring", "rows=runs", "runs=5", "loss=0.1")
 	means := Concat("source=measured,simulated", measured, simulated).GroupBy("source").Mean("messages")
-	if !means.has("messages_low") || means.column("messages_low").Missing(0) {
+	if !means.f.Has("messages_low") || means.column("messages_low").Missing(0) {
 		t.Errorf("the measurements have no interval:\n%v", means)
 	}
 	wantAll(t, "the caption", oneLine(means), "5 runs (simulated)")
 	mean := func(t Table) Table { return t.GroupBy("algorithm").Mean("messages") }
 	wantAll(t, "two means", oneLine(Concat("source=a,b", mean(measured), mean(simulated))), "95 % confidence")
 	wantNone(t, "the caption", oneLine(means), "differ in", "share their seeds")
-	if means.has("undecided_runs") && means.column("undecided_runs").Text(0) != "0" {
+	if means.f.Has("undecided_runs") && means.column("undecided_runs").Text(0) != "0" {
 		t.Errorf("the measurements have undecided runs:\n%v", means.All())
 	}
 }

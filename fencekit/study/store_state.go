@@ -3,7 +3,7 @@ package study
 import (
 	"time"
 
-	"fence/fencekit/internal/usermodel"
+	"fence/fencekit"
 	"fence/fencekit/lease"
 )
 
@@ -35,7 +35,7 @@ func (w *worker) askStore(s *ownStore, margin time.Duration, a Arrival) bool {
 // withoutOwnRule returns a posture that package lease accepts. It leaves all refusals to the user's store, if there is
 // one.
 func withoutOwnRule(p lease.Posture) lease.Posture {
-	if p.Rule == usermodel.OwnRule {
+	if p.Rule == fencekit.OwnRule {
 		p.Rule = lease.Always
 	}
 	return p

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
-	"fence/internal/experiment/tailcaveat"
 	"fence/internal/testenv"
 )
 
@@ -139,11 +139,11 @@ func TestRareSamplingAssumesNothingAboutAStore(t *testing.T) {
 	basis := func(column, posture string) string {
 		return swept.Where("posture", posture).column(column + "_basis").Text(0)
 	}
-	if basis("work_destroyed", "fencing") != tailcaveat.Prevented ||
-		basis("refused", "unprotected") != tailcaveat.Prevented {
+	if basis("work_destroyed", "fencing") != evidence.Prevented ||
+		basis("refused", "unprotected") != evidence.Prevented {
 		t.Error("the built-in postures prevent nothing")
 	}
-	if basis("work_destroyed", "not-below") == tailcaveat.Prevented || basis("refused", "any") == tailcaveat.Prevented {
+	if basis("work_destroyed", "not-below") == evidence.Prevented || basis("refused", "any") == evidence.Prevented {
 		t.Error("a user's rule counts as a proof")
 	}
 	if rates := floats(swept, "unlocked_applied_per_write"); !(rates[0] > 0) || !slices.Equal(rates[:2], rates[2:]) {

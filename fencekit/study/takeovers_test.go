@@ -10,7 +10,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/locks"
-	"fence/internal/experiment/rowinfo"
 )
 
 func TestSummariesDoNotSkipUnfinishedTakeovers(t *testing.T) {
@@ -59,7 +58,7 @@ func TestStepsShareTheirRuns(t *testing.T) {
 func TestTakeoversBesideRunsKeepTheirIntervals(t *testing.T) {
 	rows := func(kind string) Table { return leaderSweep("crash-every=exp(5s)", "downtime=10ms", "runs=10", kind) }
 	means := Concat("rows=a,b", rows("rows=takeovers"), rows("rows=runs")).GroupBy("rows").Mean("takeover_s")
-	if !means.has("takeover_s_low") || means.column("takeover_s_low").Missing(1) {
+	if !means.f.Has("takeover_s_low") || means.column("takeover_s_low").Missing(1) {
 		t.Errorf("no intervals in\n%v", means)
 	}
 }
@@ -70,7 +69,7 @@ func TestRunsThatNeverElectHaveNoLeader(t *testing.T) {
 		"runs=2"}
 	single := SweepFamily(&election.Family, slices.Concat(words, []string{"rows=runs"})...)
 	for _, table := range []Table{SweepFamily(&election.Family, words...), single.GroupBy("n").Mean("leaderless_ms")} {
-		if got := rowinfo.Omissions(table.f, "leaderless_ms")[0]; got.Omitted != 2 || got.Unknown() {
+		if got := evidence.Omissions(table.f, "leaderless_ms")[0]; got.Omitted != 2 || got.Unknown() {
 			t.Errorf("the mean omits %v", got)
 		}
 	}

@@ -3,66 +3,18 @@ package sweepspec
 import (
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
-	"time"
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/internal/colname"
-	"fence/internal/experiment/rowinfo"
 	"fence/internal/input/duration"
 	"fence/internal/label"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/internal/usererr"
 )
-
-// takesPlainNumbers reports whether a column of durations also accepts numbers without a unit. A name such as late_us
-// or "Wait (ms)" cannot be shortened, so whoever names the column has said the unit. The user also knows the unit of
-// the data that they have renamed.
-func takesPlainNumbers(c frame.Column) bool {
-	if Bare(c.Name) != c.Name || c.Kind() == frame.Duration {
-		return false
-	}
-	_, named := colname.CutUnit(c.Name)
-	return named == c.Unit() || rowinfo.IsRenamedData(c)
-}
-
-// Typed returns a cell as one would type it on the command line.
-func Typed(c frame.Column, row int) string { return typed(c, typedUnit(c), row) }
-
-// TypedCells is like [Typed] for all rows.
-func TypedCells(c frame.Column) []string {
-	unit := typedUnit(c)
-	cells := make([]string, c.Len())
-	for row := range cells {
-		cells[row] = typed(c, unit, row)
-	}
-	return cells
-}
-
-// typedUnit returns the unit of a column whose cells are typed as durations, or else 0.
-func typedUnit(c frame.Column) time.Duration {
-	if c.Meta.Unit == "" && takesPlainNumbers(c) {
-		return 0
-	}
-	return rowinfo.TimeIn(c)
-}
-
-func typed(c frame.Column, unit time.Duration, row int) string {
-	if unit == 0 || c.Kind() == frame.Duration || c.Missing(row) {
-		return c.Text(row)
-	}
-	return time.Duration(math.Round(c.Float(row) * float64(unit))).String()
-}
-
-// AllTyped returns the different values of a column as one would type them.
-func AllTyped(c frame.Column) []string { return sliceutil.Distinct(TypedCells(c)) }
-
-// Bare returns the name of a column without its unit of time.
-func Bare(name string) string { return strings.TrimSuffix(strings.TrimSuffix(name, "_ms"), "_s") }
 
 // Value reads a number in the unit of a column. A duration needs its unit, since 2 could be seconds or milliseconds.
 func Value(c frame.Column, text string) (float64, error) {
@@ -79,8 +31,8 @@ func Value(c frame.Column, text string) (float64, error) {
 // parse is like [frame.Column.Parse], but insists on the unit of a duration as [Value] does.
 func parse(c frame.Column, text string) (frame.Column, error) {
 	value, err := c.Parse(text)
-	if rowinfo.TimeIn(c) != 0 && (err != nil || !takesPlainNumbers(c) && !duration.Valid(text)) {
-		err = fmt.Errorf(`%s = %s: must be a duration with its unit, such as "2s" or "250ms"`, Bare(c.Name), text)
+	if c.TimeUnit() != 0 && (err != nil || !c.TakesPlainNumbers() && !duration.Valid(text)) {
+		err = fmt.Errorf(`%s = %s: must be a duration with its unit, such as "2s" or "250ms"`, colname.Bare(c.Name), text)
 	}
 	return value, err
 }
@@ -96,10 +48,10 @@ func Matches(c frame.Column, named, text string) ([]bool, error) {
 		return keep, nil
 	}
 	value, err := c.Parse(text)
-	if err != nil || !sameName(named, c.Name) {
+	if err != nil || !colname.Same(named, c.Name) {
 		value, err = parse(c, text)
 	}
-	if date := frame.Strings("", []string{text}); err != nil && rowinfo.HasTimes(date) {
+	if date := frame.Strings("", []string{text}); err != nil && date.HasTimes() {
 		if keep, notUnix := c.Meets("=", date); notUnix == nil && slices.Contains(keep, true) {
 			return keep, nil
 		}
@@ -117,7 +69,7 @@ func Matches(c frame.Column, named, text string) ([]bool, error) {
 		})
 	}
 	if !slices.Contains(keep, true) {
-		return nil, notAmong("where "+named+": no row has", text, AllTyped(c))
+		return nil, notAmong("where "+named+": no row has", text, c.TypedValues())
 	}
 	return keep, nil
 }
@@ -145,17 +97,17 @@ func Column(f frame.Frame, word string) (frame.Column, error) {
 	}
 	omitsUnit := func(name string) bool {
 		bare, unit := colname.CutUnit(name)
-		return unit != "" && rowinfo.SameWords(bare, word)
+		return unit != "" && colname.SameWords(bare, word)
 	}
 	isRespelled := func(name string) bool {
 		bare, unit := colname.CutUnit(name)
 		wanted, wantedUnit := colname.CutUnit(word)
 		// The case of a symbol matters, and a unit of time asks for a conversion.
-		return len(name) > 2 && colname.Time(unit) == 0 && unit == wantedUnit && rowinfo.SameWords(bare, wanted)
+		return len(name) > 2 && colname.Time(unit) == 0 && unit == wantedUnit && colname.SameWords(bare, wanted)
 	}
 	omitsBrackets := func(name string) bool { // as for "Throughput (ops/s)"
 		words, _ := colname.Split(name)
-		return words != name && rowinfo.SameWords(words, word)
+		return words != name && colname.SameWords(words, word)
 	}
 	for _, matches := range []func(string) bool{omitsUnit, isRespelled, omitsBrackets} {
 		if found := sliceutil.Where(f.Columns(), matches); len(found) == 1 {
@@ -175,7 +127,7 @@ func ColumnBySuffix(f frame.Frame, word string) (frame.Column, error) {
 			return f.Column(word + suffix)
 		}
 		for _, name := range columns {
-			if sameName(name, word+suffix) {
+			if colname.Same(name, word+suffix) {
 				return f.Column(name)
 			}
 		}
@@ -190,26 +142,21 @@ func ColumnBySuffix(f frame.Frame, word string) (frame.Column, error) {
 	return frame.Column{}, noColumn(columns, word)
 }
 
-// sameName reports whether two names are equal if hyphens and underscores are not distinguished.
-func sameName(a, b string) bool { return len(a) == len(b) && underscored(a) == underscored(b) }
-
-func underscored(name string) string { return strings.ReplaceAll(name, "-", "_") }
-
 // noColumn returns the error for a word that names none of the columns.
 func noColumn(columns []string, word string) error {
 	isParameter := func(a fencekit.Parameter) bool {
 		isColumn := func(name string) bool { return name == a.Column() || name == a.Name+"_ms" }
-		return (sameName(word, a.Name) || sameName(word, a.Column())) && !slices.ContainsFunc(columns, isColumn)
+		return (colname.Same(word, a.Name) || colname.Same(word, a.Column())) && !slices.ContainsFunc(columns, isColumn)
 	}
 	if slices.Contains(columns, "posture") && slices.ContainsFunc(fencekit.Parameters(), isParameter) {
 		return fmt.Errorf("there is no column %q: a sweep has columns only for the parameters that it varies", word)
 	}
-	if err := notWeighted(columns, word); err != nil {
+	if err := fencekit.CheckWeightedColumn(columns, word); err != nil {
 		return err
 	}
 	isDifference := func(name string) bool { return strings.HasSuffix(name, "_diff") }
 	differences := sliceutil.Where(columns, isDifference)
-	measure := compared(word)
+	measure := fencekit.ComparedMeasure(word)
 	switch {
 	case measure == word:
 	case differences != nil && slices.Contains(columns, measure):
@@ -225,8 +172,8 @@ func noColumn(columns []string, word string) error {
 		if strings.HasSuffix(name, "_low") || strings.HasSuffix(name, "_high") {
 			continue
 		}
-		if !slices.Contains(columns, Bare(name)) { // both_held_ms needs its unit, because both_held is a column too
-			name = Bare(name)
+		if !slices.Contains(columns, colname.Bare(name)) { // both_held_ms needs its unit, because both_held is a column too
+			name = colname.Bare(name)
 		}
 		choices = append(choices, name)
 	}

@@ -28,7 +28,7 @@ var conditionSyntax = lazyregexp.New(`^(.*[^<>=!\s])\s*(<=|>=|<|>)\s*([^<>=\s][^
 // year of the named counter, or else to its rate per hour; see [ColumnOfCondition].
 func ParseCondition(f frame.Frame, text string) (Condition, error) {
 	m := splitCondition(text)
-	if m == nil || strings.ContainsAny(m[1], "<>") && !hasColumn(f, m[1]) {
+	if m == nil || strings.ContainsAny(m[1], "<>") && !f.Has(m[1]) {
 		return Condition{}, fmt.Errorf(`condition %q: must be a column, an operator (<=, <, >= or >) and a target, `+
 			`such as "work_destroyed_per_trial<=1e-3"; or a goal, such as "cost=min" or "sent=max"`, text)
 	}
@@ -85,7 +85,7 @@ func ColumnOfCondition(text string) string {
 	if partOfRate.MatchString(name) {
 		return name
 	}
-	return rateSuffix.ReplaceAllString(name, "") + perYear
+	return rateSuffix.ReplaceAllString(name, "") + "_per_year"
 }
 
 var (
@@ -102,10 +102,10 @@ func parseRateCondition(f frame.Frame, text, operator, written string) (Conditio
 			"2/month or 1/30d", text)
 	}
 	name := ColumnOfCondition(text)
-	if hourly := strings.Replace(name, perYear, perHour, 1); !hasColumn(f, name) && hasColumn(f, hourly) {
+	if hourly := strings.Replace(name, "_per_year", "_per_hour", 1); !f.Has(name) && f.Has(hourly) {
 		name = hourly
 	}
-	if !strings.Contains(name, perYear) {
+	if !strings.Contains(name, "_per_year") {
 		target /= duration.Year.Hours()
 	}
 	c, err := f.Column(name)
@@ -117,11 +117,6 @@ func parseRateCondition(f frame.Frame, text, operator, written string) (Conditio
 	return Condition{Column: c, Operator: operator, Target: target, Written: written}, nil
 }
 
-func hasColumn(f frame.Frame, name string) bool {
-	_, err := f.Column(name)
-	return err == nil
-}
-
 // parseTarget parses a value of column c, which the user called name.
 func parseTarget(c frame.Column, name, text string) (float64, error) {
 	text, percent := strings.CutSuffix(text, "%")
@@ -131,7 +126,7 @@ func parseTarget(c frame.Column, name, text string) (float64, error) {
 			c.Name)
 	}
 	x, err := strconv.ParseFloat(text, 64)
-	if plain := underscored(name); err != nil || plain == Bare(plain) {
+	if plain := colname.Underscore(name); err != nil || plain == colname.Bare(plain) {
 		x, err = Value(c, text)
 	} else if _, unit := colname.CutUnit(plain); c.Kind() == frame.Duration && colname.Time(unit) != 0 {
 		x *= colname.Factor(unit, c.Unit())

@@ -6,7 +6,6 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/lease"
-	"fence/internal/faultsource"
 	"fence/internal/sliceutil"
 )
 
@@ -17,7 +16,7 @@ func Idle(experiments []fencekit.Experiment, given func(string) bool, sets []str
 		p := &experiments[0].Params
 		_, by := a.Idle(p)
 		// A file that also has the switch keeps the setting in reserve, as those of --print-params do.
-		isForgotten := p.IsFiled(a.Name) && faultsource.IsSwitch(by) && !p.IsFiled(by) && !given(by)
+		isForgotten := p.IsFiled(a.Name) && lease.SwitchesFaults(by) && !p.IsFiled(by) && !given(by)
 		if !given(a.Name) && !isForgotten {
 			continue
 		}
@@ -40,7 +39,7 @@ func whyIdle(a fencekit.Parameter, experiments []fencekit.Experiment, sets []str
 		if by == "" || slices.Contains(sets, by) {
 			return unchecked(a, experiments)
 		}
-		if faultsource.IsSwitch(by) && a.Name == "clock" { // it describes the client, and asks for no fault
+		if lease.SwitchesFaults(by) && a.Name == "clock" { // it describes the client, and asks for no fault
 			return ""
 		}
 		reasons, deciding = append(reasons, why), append(deciding, by)
@@ -68,7 +67,7 @@ func MayCheck(e fencekit.Experiment) bool {
 // IsIdle reports whether a parameter has no effect in any of the experiments. If something else may read it, only a
 // parameter of a fault that is off counts.
 func IsIdle(a fencekit.Parameter, experiments []fencekit.Experiment, mayBeRead bool) bool {
-	isOn := func(e fencekit.Experiment) bool { _, by := a.Idle(&e.Params); return !faultsource.IsSwitch(by) }
+	isOn := func(e fencekit.Experiment) bool { _, by := a.Idle(&e.Params); return !lease.SwitchesFaults(by) }
 	if a.Name != "clock" && !slices.ContainsFunc(experiments, isOn) {
 		return true
 	}

@@ -4,8 +4,6 @@ import (
 	"math"
 	"slices"
 	"time"
-
-	"fence/internal/fencescope"
 )
 
 // forever is the end of what has none.
@@ -33,7 +31,7 @@ type teller struct {
 func newTeller(l *Log) *teller {
 	return &teller{Story: &Story{}, ledger: NewLedger(), ends: HoldEnds(l), closes: map[int][]party{}, holds: map[party]int{},
 		open: map[party]int{}, checks: map[string]int{}, sends: map[string]int{}, fences: map[[2]string]fenceState{},
-		pauses: map[string][]int{}, fencesReadOf: fencescope.Reads(l.Header.Params)}
+		pauses: map[string][]int{}, fencesReadOf: l.Header.FencesReads()}
 }
 
 // event takes the next event, which has the index i.

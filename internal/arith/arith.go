@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 )
 
@@ -73,4 +74,36 @@ func RoundUp(x float64, digits int) float64 {
 		return Round(rounded+math.Pow10(int(math.Floor(math.Log10(math.Abs(x))))+1-digits), digits)
 	}
 	return rounded
+}
+
+// Decimals returns the number of decimals that an interval supports: up to the first digit of its half-width, or the
+// second if the first is before the point. The result is negative for a wide interval, and 0 for an unknown one.
+func Decimals(low, high float64) int {
+	half := (high - low) / 2
+	if !(half > 0) || math.IsInf(half, 0) {
+		return 0
+	}
+	decimals := -int(math.Floor(math.Log10(half) + 1e-12))
+	if half >= 1 {
+		decimals++
+	}
+	return decimals
+}
+
+// NinesDigits returns how many significant digits a number just below 100 or 1 needs, because it may be an
+// availability: its leading nines, and enough further digits that rounding adds no nine. For other numbers it is 0.
+func NinesDigits(x float64) int {
+	if !(0.9 < x && x < 1 || 90 < x && x < 100) {
+		return 0
+	}
+	mantissa := func(digits int) string {
+		text, _, _ := strings.Cut(strconv.FormatFloat(x, 'e', digits-1, 64), "e")
+		return strings.TrimRight(strings.Replace(text, ".", "", 1), "0")
+	}
+	exact := mantissa(12) // further digits are floating-point error
+	digits := len(exact) - len(strings.TrimLeft(exact, "9")) + 1
+	for oneMore := strings.Repeat("9", digits); digits < len(exact) && strings.HasPrefix(mantissa(digits), oneMore); {
+		digits++
+	}
+	return min(digits, len(exact))
 }

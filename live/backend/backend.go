@@ -21,7 +21,6 @@ import (
 	"time"
 
 	"fence/fencekit/lease"
-	"fence/internal/experiment/postureinfo"
 )
 
 // Services and Stores are the kinds of [Backend] that have a lock, and those that have a store.
@@ -77,14 +76,14 @@ func (w Write) Limit() int64 {
 }
 
 func (w Write) limit() (int64, error) {
-	rule, err := postureinfo.RuleOf(w.Rule)
-	if err != nil {
+	if err := w.Rule.Validate(); err != nil {
 		return -1, err
 	}
-	if rule.Limit == nil {
-		return -1, fmt.Errorf("a store cannot apply the rule of this write: it needs %s", rule.Needs)
+	limit, ok := w.Rule.Limit(w.Token)
+	if !ok {
+		return -1, fmt.Errorf("a store cannot apply the rule of this write: it needs %s", w.Rule.Needs())
 	}
-	return min(rule.Limit(w.Token), MaxToken), nil
+	return min(limit, MaxToken), nil
 }
 
 // A session is a connection that works in one space. It is a Lock, a Store or both.

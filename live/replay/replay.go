@@ -9,7 +9,6 @@ import (
 
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/postureinfo"
 	"fence/live/backend"
 	"fence/live/worker"
 )
@@ -67,14 +66,13 @@ func fault(rule, format string, args ...any) error { return &Fault{rule, fmt.Spr
 
 // Supported says what of a schedule or a posture cannot be replayed.
 func Supported(s *lease.Schedule, posture lease.Posture) error {
-	rule, err := postureinfo.RuleOf(posture.Rule)
-	if err != nil {
+	if err := posture.Rule.Validate(); err != nil {
 		return fmt.Errorf("the posture %s: %w", posture.Name, err)
 	}
 	var parameter string
 	switch p := s.Params; {
-	case rule.Limit == nil:
-		return fmt.Errorf("the posture %s needs %s; use fencing", posture.Name, rule.Needs)
+	case posture.Rule.Needs() != "":
+		return fmt.Errorf("the posture %s needs %s; use fencing", posture.Name, posture.Rule.Needs())
 	case len(s.Clients) > MaxClients:
 		return fmt.Errorf("the schedule has %d clients, and each needs a process; use at most %d", len(s.Clients),
 			MaxClients)

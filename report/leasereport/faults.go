@@ -2,11 +2,9 @@ package leasereport
 
 import (
 	"html/template"
-	"math/bits"
 	"slices"
 
 	"fence/fencekit/lease"
-	"fence/internal/faultsource"
 	"fence/internal/textutil"
 	"fence/internal/timetext"
 )
@@ -23,18 +21,13 @@ type card struct {
 var faults = sourcesWithCards()
 
 func sourcesWithCards() (sources []lease.Sources) {
-	for _, s := range faultsource.All {
+	for _, s := range lease.Faults() {
 		if s.Card > 0 {
-			sources = append(sources, lease.Sources(s.Bit))
+			sources = append(sources, s.Source)
 		}
 	}
-	slices.SortFunc(sources, func(a, b lease.Sources) int { return describeFault(a).Card - describeFault(b).Card })
+	slices.SortFunc(sources, func(a, b lease.Sources) int { return a.Fault().Card - b.Fault().Card })
 	return sources
-}
-
-// describeFault returns the description of a single source.
-func describeFault(source lease.Sources) faultsource.Source {
-	return faultsource.All[bits.TrailingZeros8(uint8(source))]
 }
 
 // faultList returns the names of the faults that match a condition, and their number.
@@ -42,7 +35,7 @@ func faultList(matches func(lease.Sources) bool) (string, int64) {
 	var names []string
 	for _, source := range faults {
 		if matches(source) {
-			names = append(names, describeFault(source).Noun)
+			names = append(names, source.Fault().Noun)
 		}
 	}
 	return textutil.Join(names, "and"), int64(len(names))
@@ -89,7 +82,7 @@ func (r *Report) faultsNote() template.HTML {
 func (r *Report) faultText(source lease.Sources) template.HTML {
 	v := r.intro.faults[source]
 	bare, checked, fenced := under(v, lease.Unprotected), under(v, lease.Check), under(v, lease.Fencing)
-	cause := template.HTML(template.HTMLEscapeString(describeFault(source).Cause))
+	cause := template.HTML(template.HTMLEscapeString(source.Fault().Cause))
 	var remedy template.HTML
 	switch source {
 	case lease.Pauses:

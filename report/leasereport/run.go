@@ -13,9 +13,8 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
+	"fence/fencekit/sweepspec"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/caveats"
-	"fence/internal/experiment/provenance"
 	"fence/internal/textutil"
 	"fence/report/document"
 	"fence/report/views"
@@ -28,7 +27,7 @@ type Options struct {
 	Trials         int    // the most that a table takes; 0 is as many as it was published with
 	DPI            int    // of the figures as PNG; 0 is what plots has
 	// Inputs are the files that the parameters were read from.
-	Inputs []provenance.Input
+	Inputs []sweepspec.Input
 	// OnHorizon is passed on to the experiments; see [fencekit.Experiment].
 	OnHorizon func(fencekit.HorizonCheck)
 }
@@ -155,14 +154,14 @@ func (r *Report) section(ctx context.Context, s *section) error {
 
 // withCaption gives a table the caption and the caveats of the rows that it shows.
 func withCaption(t *document.Table, f frame.Frame) *document.Table {
-	t.Caption, t.Caveats = evidence.WithoutCaveats(f).Caption(), evidence.Facts(caveats.Of(f, t.Columns))
+	t.Caption, t.Caveats = evidence.WithoutCaveats(f).Caption(), evidence.Facts(evidence.CaveatsOfShown(f, t.Columns))
 	return t
 }
 
 // add adds a section with its table, whose data are f.
 func (r *Report) add(name, title, says string, from views.Origin, f frame.Frame, t *document.Table) {
 	r.origins = append(r.origins, madeOrigin{Table: name, Origin: from})
-	from.Caveats = evidence.Facts(caveats.Of(f, f.Columns()))
+	from.Caveats = evidence.Facts(evidence.CaveatsOfShown(f, f.Columns()))
 	if r.tables = append(r.tables, table{name, from, f, *t}); len(r.tables) > 1 {
 		t.Legend = "" // the first table of the page has said it
 	}

@@ -9,7 +9,6 @@ import (
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
 	"fence/fencekit/sweepspec"
-	"fence/internal/experiment/caveats"
 	"fence/internal/sliceutil"
 	"fence/plots"
 	"fence/report/screens"
@@ -88,7 +87,7 @@ func leaseMarginChart(f frame.Frame) (*plots.Figure, error) {
 	chart := plots.Heatmap{X: "margin_ms", Y: "lease_ms", Value: "abort_pct", Title: "What a margin costs, by lease"}
 	figure, err := chart.Figure(evidence.WithoutCaveats(f))
 	if err == nil {
-		figure.AddCaveats(evidence.Facts(caveats.Of(f, []string{chart.Value})))
+		figure.AddCaveats(evidence.Facts(evidence.CaveatsOfShown(f, []string{chart.Value})))
 	}
 	return figure, err
 }

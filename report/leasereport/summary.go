@@ -11,7 +11,6 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/experiment/postureinfo"
 	"fence/internal/input/filename"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -65,7 +64,7 @@ func (r *Report) summary(ctx context.Context) error {
 
 // phraseOf returns the name that a row's posture has in a sentence.
 func phraseOf(v *views.View, row int) string {
-	return postureinfo.Named(v.Plain("posture", row)).Phrase
+	return lease.PostureNamed(v.Plain("posture", row)).Phrase()
 }
 
 // otherDamage names the damage that the count of destroyed work leaves out, if there is any.

@@ -12,7 +12,6 @@ import (
 	"fence/fencekit/renewal"
 	"fence/fencekit/trace"
 	"fence/internal/display"
-	"fence/internal/lockspec"
 	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -22,7 +21,7 @@ import (
 // Advice says whether a lease holds, which settings to use, and what else would help.
 func Advice(a *renewal.Advice, command string) *document.Brief {
 	b := adviceWithRisks(a, command, mostBriefRisks)
-	rows := lockspec.Of(a).Rows
+	rows := a.Assessment.Rows
 	if b.Scrolls && len(without(rows[len(rows)-1], rows[0])) == 0 { // a risk that the proposal adds must stay
 		if shorter := adviceWithRisks(a, command, mostBriefRisks-1); !shorter.Scrolls {
 			return shorter
@@ -48,12 +47,12 @@ func adviceWithRisks(a *renewal.Advice, command string, most int) *document.Brie
 	} else if len(doubts) == 0 && b.Detail == "" {
 		b.Detail, proposal = proposal, ""
 	}
-	stated := lockspec.Of(a).Stated
-	listed := sliceutil.Map(mainOptions(a), func(o renewal.Option) lockspec.Risks { return risksOf(a, o) })
-	unlisted := without(slices.Concat(lockspec.Of(a).Rows...), slices.Concat(listed...))
+	stated := a.Assessment.Stated
+	listed := sliceutil.Map(mainOptions(a), func(o renewal.Option) renewal.Risks { return risksOf(a, o) })
+	unlisted := without(slices.Concat(a.Assessment.Rows...), slices.Concat(listed...))
 	risks, more := briefRisks(stated, unlisted, most, "details", "the faults that were not counted")
 	opening := slices.Concat(document.Prose(doubts), document.Sentences(proposal),
-		settingLines(a.Proposed, lockspec.Of(a)), risks)
+		settingLines(a.Proposed, a.Assessment), risks)
 	remarks := sliceutil.Map(a.Remarks, func(r string) document.Line { return document.Doubt("Note:", r+".") })
 	b.Body, b.More = []document.Block{opening, optionListing(a), append(adviceGlossary(a), remarks...)}, more
 	if !b.FitsRequired() && len(remarks) > 0 {
@@ -74,7 +73,7 @@ func adviceGlossary(a *renewal.Advice) document.Prose {
 		texts = append(texts, "A stale write arrives after a takeover. A fence refuses it, because its token is old. "+
 			"See docs/guide/fence-your-table.md.")
 	}
-	if a.KnowsStepDowns() && behaviorOf(&a.Lease).Suspends() {
+	if a.KnowsStepDowns() && a.Lease.Behavior().Suspends() {
 		texts = append(texts, "In a step-down, the holder is suspended. It keeps its lease if it reconnects in time.")
 	} else if a.KnowsStepDowns() {
 		texts = append(texts, "In a step-down, the leader loses its lease and stops before another takes over.")
@@ -87,7 +86,7 @@ func adviceEvidence(a *renewal.Advice) string {
 	pauses := frame.Counted(a.Pauses, "pause")
 	switch {
 	case a.Pauses == 0 || a.Outages != nil || !a.Lease.Work.IsZero():
-		return lockspec.Of(a).Settings
+		return a.Assessment.Settings
 	case renewal.Span(a.Longest) != renewal.Span(a.LongestPause):
 		return fmt.Sprintf("%s of up to %s in %s, or %s counting stalls and pauses in a row", pauses,
 			renewal.Span(a.LongestPause), renewal.Span(a.Over), renewal.Span(a.Longest))
@@ -120,9 +119,9 @@ func mainOptions(a *renewal.Advice) []renewal.Option {
 	return append(options, fence)
 }
 
-func risksOf(a *renewal.Advice, o renewal.Option) lockspec.Risks {
+func risksOf(a *renewal.Advice, o renewal.Option) renewal.Risks {
 	row := slices.IndexFunc(a.Options, func(other renewal.Option) bool { return other.Name == o.Name })
-	return lockspec.Of(a).Rows[row]
+	return a.Assessment.Rows[row]
 }
 
 // OptionLabel returns the name of an option for display. Data files keep the released name "look" for a check.
@@ -173,5 +172,5 @@ func rateCells(v interval.Interval) []document.Cell {
 
 // PresetNote returns the note on a preset, and the version that it models.
 func PresetNote(p *renewal.Preset) string {
-	return textutil.Sentences(p.Note, behaviorOf(&p.Lease).Basis())
+	return textutil.Sentences(p.Note, p.Lease.Behavior().Basis())
 }

@@ -7,7 +7,6 @@ import (
 
 	"fence/fencekit/recordings"
 	"fence/fencekit/renewal"
-	"fence/internal/lockspec"
 	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -24,19 +23,15 @@ func AdviceAnswer(a *renewal.Advice) (answer, doubt string) {
 		}
 		doubt += uncountedPauses(a)
 	}
-	if unsafe := lockspec.Of(a).Headline; unsafe != "" {
+	if unsafe := a.Assessment.Headline; unsafe != "" {
 		return unsafe, strings.TrimSpace(answer + " " + doubt)
 	}
 	return answer, doubt
 }
 
-func behaviorOf(l *renewal.Lease) *lockspec.Behavior {
-	return cmp.Or(lockspec.Of(l), new(lockspec.Behavior)).With(l.ClientOption)
-}
-
 // uncountedPauses returns a blank and a sentence that qualifies an answer without losses, or "".
 func uncountedPauses(a *renewal.Advice) string {
-	if !lockspec.Of(a).MissesDeadline {
+	if !a.Assessment.MissesDeadline {
 		return ""
 	}
 	return " Pauses during a renewal request can lose the lease, and are not counted."
@@ -78,7 +73,7 @@ func lossAnswer(a *renewal.Advice) (answer, doubt string) {
 // leaseNames returns a name for the current lease with its length, and one without.
 func leaseNames(a *renewal.Advice) (long, short string) {
 	short = "the lease"
-	if lockspec.Of(a).Corrected {
+	if a.Assessment.Corrected {
 		short = "the corrected lease"
 	}
 	return short + " of " + renewal.Seconds(a.Lease.Lasts), short
@@ -86,7 +81,7 @@ func leaseNames(a *renewal.Advice) (long, short string) {
 
 // headline states the first of the clauses that fits one line with the client's name, or else the last.
 func headline(a *renewal.Advice, clauses ...string) string {
-	if risks := lockspec.Of(a); risks.Headline == "" || risks.Corrected {
+	if risks := a.Assessment; risks.Headline == "" || risks.Corrected {
 		return fitting(sliceutil.Map(clauses, risks.WithClient)...)
 	}
 	return textutil.Capitalize(clauses[0]) + "." // it follows a headline that names the client
@@ -112,7 +107,7 @@ func noLossAnswer(a *renewal.Advice) (answer, doubt string) {
 	case !hasPauses:
 		what = "no recorded outage"
 	}
-	if lockspec.Of(a).MissesDeadline {
+	if a.Assessment.MissesDeadline {
 		what += " between renewals"
 	}
 	answer = headline(a, what+" is long enough to lose "+lease, what+" loses "+lease, what+" loses "+shortLease)

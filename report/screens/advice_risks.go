@@ -7,7 +7,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/renewal"
 	"fence/internal/display"
-	"fence/internal/lockspec"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/report/document"
@@ -22,8 +21,8 @@ const optionMarksWidth, survivalMarksWidth = 17, 24
 var marksColumn = document.Column{Head: "risk of\ntwo leaders", Left: true}
 
 // marksCell returns the worst marks that fit a width, and counts the others. The warnings state all of them.
-func marksCell(risks lockspec.Risks, width int) document.Cell {
-	marked := lockspec.Risks(sliceutil.Where(risks, func(r lockspec.Risk) bool { return r.Mark != "" }))
+func marksCell(risks renewal.Risks, width int) document.Cell {
+	marked := renewal.Risks(sliceutil.Where(risks, func(r renewal.Risk) bool { return r.Mark != "" }))
 	text := marked.Marks()
 	for n := len(marked) - 1; n > 0 && len(text) > width; n-- {
 		text = fmt.Sprintf("%s +%d", marked[:n].Marks(), len(marked)-n)
@@ -32,8 +31,8 @@ func marksCell(risks lockspec.Risks, width int) document.Cell {
 }
 
 // AddMarks adds a column with each row's conditions for two leaders, unless no row has any.
-func AddMarks(t *document.Table, rows []lockspec.Risks) {
-	if !slices.ContainsFunc(rows, func(risks lockspec.Risks) bool { return risks.Marks() != "" }) {
+func AddMarks(t *document.Table, rows []renewal.Risks) {
+	if !slices.ContainsFunc(rows, func(risks renewal.Risks) bool { return risks.Marks() != "" }) {
 		return
 	}
 	t.Head = append(t.Head, "risk of two leaders")
@@ -44,9 +43,9 @@ func AddMarks(t *document.Table, rows []lockspec.Risks) {
 
 // briefRisks returns the risks that a brief screen states, and the sentence that says what --all adds. It leaves out
 // the unlisted risks, which belong only to rows that its table lacks.
-func briefRisks(stated, unlisted lockspec.Risks, most int, more ...string) (document.Prose, string) {
+func briefRisks(stated, unlisted renewal.Risks, most int, more ...string) (document.Prose, string) {
 	risks := without(stated, unlisted)
-	ofTwoLeaders := sliceutil.Count(risks, func(r lockspec.Risk) bool { return r.Severity <= lockspec.MayOverlap })
+	ofTwoLeaders := sliceutil.Count(risks, func(r renewal.Risk) bool { return r.Severity <= renewal.MayOverlap })
 	shown := min(len(risks), max(ofTwoLeaders, most))
 	if hidden := len(stated) - shown; hidden > 0 {
 		more = slices.Insert(more, 0, frame.Counted(hidden, "more risk"))
@@ -56,13 +55,13 @@ func briefRisks(stated, unlisted lockspec.Risks, most int, more ...string) (docu
 }
 
 // byRemedy returns a text for the risks of each remedy. It omits a remedy that the screen shows as settings.
-func byRemedy(risks lockspec.Risks) []string {
-	var joined lockspec.Risks
+func byRemedy(risks renewal.Risks) []string {
+	var joined renewal.Risks
 	for _, r := range risks {
 		if r.Proposed {
 			r.Remedy = ""
 		}
-		i := slices.IndexFunc(joined, func(other lockspec.Risk) bool { return other.Remedy == r.Remedy })
+		i := slices.IndexFunc(joined, func(other renewal.Risk) bool { return other.Remedy == r.Remedy })
 		if i >= 0 && r.Remedy != "" {
 			joined[i].Text += " " + r.Text
 		} else {
@@ -72,12 +71,12 @@ func byRemedy(risks lockspec.Risks) []string {
 	return joined.Sentences()
 }
 
-func without(all, some lockspec.Risks) lockspec.Risks {
-	return sliceutil.Where(all, func(r lockspec.Risk) bool { return !slices.Contains(some.Sentences(), r.String()) })
+func without(all, some renewal.Risks) renewal.Risks {
+	return sliceutil.Where(all, func(r renewal.Risk) bool { return !slices.Contains(some.Sentences(), r.String()) })
 }
 
 // settingLines returns the lines to paste, or nil without a proposal.
-func settingLines(proposed *renewal.Lease, a *lockspec.Assessment) document.Prose {
+func settingLines(proposed *renewal.Lease, a *renewal.Assessment) document.Prose {
 	if proposed == nil {
 		return nil
 	}

@@ -9,7 +9,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/renewal"
 	"fence/fencekit/trace"
-	"fence/internal/lockspec"
 	"fence/internal/sliceutil"
 	"fence/internal/timetext"
 	"fence/report/document"
@@ -51,7 +50,7 @@ func survivalCells(f frame.Frame) [][]string {
 
 // Survival says whether a lease survives one fault, and which settings do. f is the frame of s.
 func Survival(s *renewal.Survival, f frame.Frame, command string) *document.Brief {
-	assessment := lockspec.Of(s)
+	assessment := s.Assessment
 	risks, more := briefRisks(assessment.Stated, nil, mostBriefRisks, "details")
 	b := &document.Brief{Answer: s.Answer, Detail: s.Proposal, More: more, Command: command,
 		Ran: assessment.Settings + "; " + trace.Program}
@@ -78,13 +77,13 @@ func SurvivalInFull(p *renewal.Preset, s *renewal.Survival, f frame.Frame, forma
 	for _, c := range survivalColumns {
 		t.Head = append(t.Head, strings.Join(strings.Fields(c.group+" "+c.head), " "))
 	}
-	AddMarks(t, lockspec.Of(s).Rows)
+	AddMarks(t, s.Assessment.Rows)
 	return aroundTable(p, s, t, format)
 }
 
 // Promises returns the table of what the settings promise, as data files have it.
 func Promises(s *renewal.Survival) *document.Table {
-	a := lockspec.Of(s)
+	a := s.Assessment
 	return &document.Table{Labels: 2, Head: []string{"settings", "what they promise", "risks"},
 		Rows: sliceutil.Map(a.Promises, func(row []string) []string { return append(row, a.Rows[0].Names()) })}
 }
@@ -92,13 +91,13 @@ func Promises(s *renewal.Survival) *document.Table {
 // Guarantees is the full form of advice without a fault.
 func Guarantees(p *renewal.Preset, s *renewal.Survival, format, command string) *document.Document {
 	t := &document.Table{Labels: 2, Fit: true, Command: command, Head: []string{"settings", "what they promise"},
-		Rows: lockspec.Of(s).Promises, Notes: []string{p.Token, "Defaults from " + p.Source}}
+		Rows: s.Assessment.Promises, Notes: []string{p.Token, "Defaults from " + p.Source}}
 	return aroundTable(p, s, t, format)
 }
 
 // aroundTable returns the full form of an answer with its table. LaTeX gets only the table, with the rest in its notes.
 func aroundTable(p *renewal.Preset, s *renewal.Survival, t *document.Table, format string) *document.Document {
-	risks := lockspec.Of(s)
+	risks := s.Assessment
 	t.Caption = "Current settings: " + p.Title + ", " + risks.Settings + "."
 	t.Caveats = risks.Stated.Sentences()
 	t.Notes = slices.Concat(s.Notes, []string{PresetNote(p)}, t.Notes)

@@ -10,7 +10,6 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/display"
-	"fence/internal/experiment/postureinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/timetext"
 	"fence/report/document"
@@ -43,7 +42,7 @@ type writeOutcome struct {
 type story struct {
 	params       *lease.Params
 	timeline     *lease.Timeline
-	posture      postureinfo.Row
+	posture      lease.Posture
 	grant        lease.Grant
 	index        int32 // of the grant
 	client, hold string
@@ -111,7 +110,7 @@ func tell(s *lease.Schedule, posture lease.Posture, client, attempt int32) (*sto
 	if err != nil {
 		return nil, err
 	}
-	st := &story{params: s.Params, timeline: lease.Serve(s, posture.Check), posture: postureinfo.Named(posture.Name),
+	st := &story{params: s.Params, timeline: lease.Serve(s, posture.Check), posture: posture,
 		client: lease.ClientName(client), hold: lease.HoldID(client, attempt), writes: map[string]lease.Write{}}
 	grants := st.timeline.Grants
 	at := slices.IndexFunc(grants, func(g lease.Grant) bool { return g.Client == client && g.Attempt == attempt })
@@ -169,7 +168,7 @@ func (st *story) event(e trace.Event) {
 			st.pausedOver = true
 			st.say(e.At+pause, 0, "%s wakes up, and believes that it still holds the lock.", name)
 		}
-	case e.Kind == trace.KindClockStep && holding && st.posture.Posture.Check:
+	case e.Kind == trace.KindClockStep && holding && st.posture.Check:
 		by, _ := e.Duration("by")
 		direction := "forward"
 		if by < 0 {

@@ -21,7 +21,7 @@ import (
 // Audit shows the worst case in a log, what would have prevented it, and how sure that is. The command is ""
 // if the screen will not show it.
 func Audit(name, command string, s *audit.Story) *document.Brief {
-	l, summary := s.Log(), digest.Of(s)
+	l, summary := s.Log(), &s.Digest
 	b := &document.Brief{Ran: name + "; " + logSize(s) + "; " + trace.Program, More: auditMore(s),
 		Command: command}
 	b.Answer, b.Detail = views.AuditAnswer(s)
@@ -145,7 +145,7 @@ func unlessSentences(s *audit.Story) []string {
 
 // auditLimits returns the verdicts, and the doubts that could change them. Each list has up to limit entries.
 func auditLimits(s *audit.Story, limit int) document.Prose {
-	l, summary := s.Log(), digest.Of(s)
+	l, summary := s.Log(), &s.Digest
 	ignored := sliceutil.Map(s.Report.Ignored, func(x audit.Ignored) string {
 		return views.UnknownKind(l, x.Kind, x.Count, x.First)
 	})
@@ -200,7 +200,7 @@ func unnamedAssumptions(l *trace.Log, remarks []string) (assumed, others []strin
 
 // stepLines returns up to limit steps of the worst case, up to its damage.
 func stepLines(s *audit.Story, limit int) document.Prose {
-	l, c, key := s.Log(), s.Worst(1)[0], digest.Of(s).Steps
+	l, c, key := s.Log(), s.Worst(1)[0], s.Digest.Steps
 	steps, omitted := outerOnes(mainSteps(l, c, key), limit)
 	when := l.When
 	if origin := l.Header.Origin; !origin.IsZero() {

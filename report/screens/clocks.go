@@ -29,7 +29,7 @@ func fromMillis(ms float64) string {
 
 // ClockAnswer names the largest offset in the summary of a time daemon's log or of a message log.
 func ClockAnswer(v *views.View) string {
-	has := func(column string) bool { return slices.Contains(v.Columns(), column) }
+	has := v.Has
 	if has("jump_from_s") {
 		return messageClockAnswer(v)
 	}

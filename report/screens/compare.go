@@ -29,7 +29,7 @@ func Compare(f frame.Frame, setup Setup) *document.Brief {
 		listing.Rows = append(listing.Rows, append([]document.Cell{t.postureCell(i), t.cell("aborted", i),
 			t.cell("refused", i), t.cell("unlocked_applied", i)},
 			t.answerCells(t.damage.column, i, t.Having(), colorOf(t.posture(i)))...))
-		meanings = append(meanings, t.posture(i).Meaning)
+		meanings = append(meanings, t.posture(i).Meaning())
 	}
 	b := &document.Brief{Body: []document.Block{listing, document.Glossary(append(meanings, unlockedMeans)...)},
 		More: "--all shows more counters."}
@@ -58,17 +58,17 @@ func (t table) compareAnswer(setup Setup) (answer, detail string) {
 	}
 	fenced := sliceutil.Where(clean, func(i int) bool { return isFenced(t.posture(i)) })
 	if fenced == nil && !setup.Replay { // without a fence, a zero may be luck
-		few := t.tooFew("show whether " + t.posture(clean[0]).Phrase + " stops all the damage")
+		few := t.tooFew("show whether " + t.posture(clean[0]).Phrase() + " stops all the damage")
 		return few, t.counts(damaged) + t.moreTrials()
 	}
 	if setup.Replay {
-		phrases := sliceutil.Map(clean, func(i int) string { return t.posture(i).Phrase })
+		phrases := sliceutil.Map(clean, func(i int) string { return t.posture(i).Phrase() })
 		return sentence("%s %s no damage through in %s.", textutil.Join(phrases, "and"),
 			conjugate("let", len(clean) > 1), t.these()), t.counts(damaged)
 	}
 	isUnsure := func(i int) bool { return !slices.Contains(fenced, i) && !t.exceeds(t.damage.column, i, fenced[0]) }
 	if i := slices.IndexFunc(t.Having(), isUnsure); i >= 0 {
-		few := t.tooFew("tell " + t.posture(i).Phrase + " from " + t.posture(fenced[0]).Phrase)
+		few := t.tooFew("tell " + t.posture(i).Phrase() + " from " + t.posture(fenced[0]).Phrase())
 		return fitting(few+t.moreTrials(), few), t.counts(damaged)
 	}
 	scope := ""
@@ -76,7 +76,7 @@ func (t table) compareAnswer(setup Setup) (answer, detail string) {
 		scope = " in " + t.these()
 	}
 	if len(clean) == 1 {
-		return "Only " + t.posture(clean[0]).Phrase + " stops all the damage" + scope + ".", t.counts(damaged)
+		return "Only " + t.posture(clean[0]).Phrase() + " stops all the damage" + scope + ".", t.counts(damaged)
 	}
 	names := strings.Join(sliceutil.Map(clean, func(i int) string { return t.Plain("posture", i) }), ", ")
 	some := fmt.Sprintf("%s postures stop all the damage%s", numberWord(len(clean)), scope)
@@ -132,7 +132,7 @@ func (t table) nothingHelps(p *lease.Params) (answer, detail string) {
 // counts says how often the damage occurs under the postures of some rows.
 func (t table) counts(rows []int) string {
 	under := func(i int) string {
-		return views.Often(t.count(i)) + " with " + cmp.Or(t.posture(i).Short, t.posture(i).Phrase)
+		return views.Often(t.count(i)) + " with " + t.posture(i).ShortPhrase()
 	}
 	start := textutil.Capitalize(t.damage.happens()) + " "
 	if len(rows) == 1 {

@@ -6,7 +6,6 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/display"
-	"fence/internal/experiment/rareresult"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/report/document"
@@ -31,8 +30,8 @@ func differencesOf(v *views.View, column string) differences {
 	return d
 }
 
-func (d differences) of(row int) rareresult.Limits {
-	return rareresult.LimitsOf(d.Frame, d.column, row)
+func (d differences) of(row int) frame.Limits {
+	return d.Frame.Limits(d.column, row)
 }
 
 // addColumns adds the difference and its interval to a listing of some rows.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
-	"fence/internal/experiment/postureinfo"
+	"fence/fencekit/lease"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/internal/timetext"
@@ -29,7 +29,7 @@ func Grid(f frame.Frame, setup Setup) *document.Brief {
 	switch {
 	case setup.Versus:
 		b = measureOf(t, setup).versusScreen()
-	case setup.Measure != "" || t.has("precise"):
+	case setup.Measure != "" || t.Has("precise"):
 		b = measureOf(t, setup).screen()
 	default:
 		b = t.damageGrid(setup)
@@ -48,7 +48,7 @@ func (t table) otherDamage(axes []string) document.Prose {
 			count := func(i int) float64 { return t.Number(other.column, i) }
 			worst := slices.MaxFunc(rows, func(i, j int) int { return cmp.Compare(count(i), count(j)) })
 			return document.Prose{document.Doubt("Not counted:", fmt.Sprintf("with %s and %s, %s %s.",
-				t.posture(worst).Phrase, t.setting(axes, worst), other.happens(), views.Often(count(worst))))}
+				t.posture(worst).Phrase(), t.setting(axes, worst), other.happens(), views.Often(count(worst))))}
 		}
 	}
 	return nil
@@ -110,7 +110,7 @@ func (t table) damageGrid(setup Setup) *document.Brief {
 	}
 	for p, name := range names {
 		listing.Columns = append(listing.Columns,
-			document.Column{Head: name, Group: group, Style: colorOf(postureinfo.Named(name)), Optional: p != lead})
+			document.Column{Head: name, Group: group, Style: colorOf(lease.PostureNamed(name)), Optional: p != lead})
 		if p == lead {
 			listing.Columns = append(listing.Columns, document.Column{Head: "95 %", Group: group, Optional: true})
 		}
@@ -147,7 +147,7 @@ func (t table) damageGrid(setup Setup) *document.Brief {
 func (t table) leadPosture(byPosture [][]int, axes []string) int {
 	hasDamage := func(rows []int) bool { return t.with(t.damage.column, rows) != nil }
 	checked := slices.IndexFunc(byPosture, func(rows []int) bool {
-		return hasDamage(rows) && t.posture(rows[0]).Posture.Check
+		return hasDamage(rows) && t.posture(rows[0]).Check
 	})
 	if checked >= 0 && slices.Contains(axes, "margin_ms") {
 		return checked
@@ -182,10 +182,10 @@ func (t table) gridAnswer(least, most int, axes []string) (answer, detail string
 	case t.count(most) == 0:
 		return sentence("%s, in any row.", t.noDamage()), ""
 	case t.count(least) == t.count(most):
-		return sentence("with %s, %s %s in every row.", t.posture(most).Phrase, t.damage.happens(),
+		return sentence("with %s, %s %s in every row.", t.posture(most).Phrase(), t.damage.happens(),
 			views.Often(t.count(most))), ""
 	}
-	worst := sentence("with %s, %s %s", t.posture(most).Phrase, t.damage.happens(), views.Often(t.count(most)))
+	worst := sentence("with %s, %s %s", t.posture(most).Phrase(), t.damage.happens(), views.Often(t.count(most)))
 	answer = fitting(worst+" in the worst row.", worst+" at worst.")
 	settings := slices.DeleteFunc(slices.Clone(axes), func(axis string) bool { return axis == "replicate" })
 	if t.setting(settings, most) == t.setting(settings, least) {

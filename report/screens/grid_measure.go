@@ -9,9 +9,8 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/display"
-	"fence/internal/experiment/rareresult"
-	"fence/internal/experiment/rowinfo"
 	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -36,7 +35,7 @@ func measureOf(t table, setup Setup) measure {
 // GridMeasure returns the column that [Grid] answers about.
 func GridMeasure(f frame.Frame, setup Setup) string {
 	t := tableOf(f)
-	if setup.Versus || t.has("precise") {
+	if setup.Versus || t.Has("precise") {
 		return measureOf(t, setup).column
 	}
 	return cmp.Or(setup.Measure, t.damage.column)
@@ -46,10 +45,10 @@ func GridMeasure(f frame.Frame, setup Setup) string {
 func (m measure) name() string { return m.Label(m.column) }
 
 // estimate returns the value of a row with its 95 % interval. Missing parts are NaN.
-func (m measure) estimate(row int) rareresult.Limits {
-	x := rareresult.LimitsOf(m.Frame, m.column, row)
+func (m measure) estimate(row int) frame.Limits {
+	x := m.Frame.Limits(m.column, row)
 	x.Estimate = m.Number(m.column, row)
-	if m.has(m.column + "_per_trial_low") {
+	if m.Has(m.column + "_per_trial_low") {
 		low, high := m.limits(m.column, row)
 		x.Low, x.High = math.Round(low), math.Round(high)
 	}
@@ -57,12 +56,12 @@ func (m measure) estimate(row int) rareresult.Limits {
 }
 
 // estimateCells returns the cells of a value and of its interval.
-func estimateCells(x rareresult.Limits, write func(float64) string) []document.Cell {
+func estimateCells(x frame.Limits, write func(float64) string) []document.Cell {
 	value, interval := "-", ""
 	if !math.IsNaN(x.Estimate) {
 		value = write(x.Estimate)
 	}
-	if x == (rareresult.Limits{}) {
+	if x == (frame.Limits{}) {
 		interval = "exact"
 	} else if !math.IsNaN(x.Low + x.High) {
 		interval = write(x.Low) + " to " + write(x.High)
@@ -92,7 +91,7 @@ func twoLines(head string) string {
 // screen returns a table with a row for each combination and posture, below the range of the measure.
 func (m measure) screen() *document.Brief {
 	listing := m.labelled(m.axes)
-	if m.has("precise") {
+	if m.Has("precise") {
 		addColumn(listing, document.Column{Head: "trials", Optional: true}, m.Having(),
 			func(i int) document.Cell { return m.cell("trials", i) })
 	}
@@ -103,7 +102,7 @@ func (m measure) screen() *document.Brief {
 		bar := document.Bar(m.Number(m.column, i), most, colorOf(m.posture(i)))
 		cells := estimateCells(m.estimate(i), threeDigits)
 		if m.NoneSeen(m.column, i) != "" {
-			cells[0].Text = rowinfo.NoneSeen
+			cells[0].Text = evidence.NoneSeen
 		}
 		listing.Rows[i] = slices.Concat(listing.Rows[i], cells, []document.Cell{bar})
 	}
@@ -127,12 +126,12 @@ func (m measure) answer(known []int) (answer, detail string, ends []int) {
 		return sentence("%q is 0 in every row that has an estimate.", m.name()), "", nil
 	}
 	posture := m.posture(known[first])
-	rows := sliceutil.Where(known, func(i int) bool { return m.Plain("posture", i) == posture.Posture.Name })
+	rows := sliceutil.Where(known, func(i int) bool { return m.Plain("posture", i) == posture.Name })
 	byValue := func(i, j int) int { return cmp.Compare(value(i), value(j)) }
 	least, most := slices.MinFunc(rows, byValue), slices.MaxFunc(rows, byValue)
 	ends = []int{least, most}
 	span := strings.Join(sliceutil.Distinct([]string{threeDigits(value(least)), threeDigits(value(most))}), " to ")
-	answer = sentence("with %s, %s.", posture.Phrase, m.statement(span))
+	answer = sentence("with %s, %s.", posture.Phrase(), m.statement(span))
 	switch {
 	case value(least) == value(most):
 		return answer, "", ends
@@ -165,13 +164,13 @@ func (m measure) statement(value string) string {
 // versusScreen returns the paired differences to the baseline: of the measure if it has them, or else of the damage.
 func (m measure) versusScreen() *document.Brief {
 	counter, _, _ := strings.Cut(m.column, "_per_")
-	if !m.has(counter + "_diff") {
+	if !m.Has(counter + "_diff") {
 		counter = m.damage.column
 	}
 	rate, head := counter+"_per_trial", m.Label(counter)+"\nper trial"
-	if own := strings.TrimSuffix(strings.TrimSuffix(m.column, "_diff"), "_ratio"); m.has(own + "_diff") {
+	if own := strings.TrimSuffix(strings.TrimSuffix(m.column, "_diff"), "_ratio"); m.Has(own + "_diff") {
 		counter, rate, head = own, own+"_per_trial", m.Label(own)+"\nper trial"
-		if !m.has(rate) { // it is a rate itself
+		if !m.Has(rate) { // it is a rate itself
 			rate, head = own, twoLines(m.Label(own))
 		}
 	}
@@ -186,7 +185,7 @@ func (m measure) versusScreen() *document.Brief {
 			return document.Cell{Text: cmp.Or(m.NoneSeen(rate, i), threeDigits(m.Number(rate, i)))}
 		})
 	d.addColumns(listing, m.Having())
-	baseline := m.posture(d.baseline).Phrase
+	baseline := m.posture(d.baseline).Phrase()
 	if d.axis != "posture" {
 		baseline = m.setting([]string{d.axis}, d.baseline)
 	}

@@ -21,7 +21,7 @@ import (
 
 // Leaders shows the worst change of leader in the logs of an election.
 func Leaders(command string, s *leaders.Story) *document.Brief {
-	summary := digest.Of(s)
+	summary := &s.Digest
 	b := &document.Brief{Answer: summary.Answer, Detail: summary.Detail, Ran: electionSize(s), Command: command,
 		More: "--all shows who led when. For a page to share, add -o incident.html."}
 	if len(s.Changes) > 1 {
@@ -46,14 +46,14 @@ func Leaders(command string, s *leaders.Story) *document.Brief {
 		if c.Between == leaders.Overlap && len(c.Remedy) > 1 && len(advice) > 2 {
 			advice[2].Optional = false // the first remedy is for the cause, and this one for the overlap
 		}
-		return []document.Block{drawing, evidence(s, c, r.steps), advice, electionLimits(s, r.doubts), closing(s)}
+		return []document.Block{drawing, explainChange(s, c, r.steps), advice, electionLimits(s, r.doubts), closing(s)}
 	})
 	return b
 }
 
 // closing returns the advise command for a pause or an outage that the audit has measured.
 func closing(s *leaders.Story) document.Prose {
-	summary := digest.Of(s)
+	summary := &s.Digest
 	if summary.Closing == 0 {
 		return nil
 	}
@@ -64,7 +64,7 @@ func closing(s *leaders.Story) document.Prose {
 // electionSize says what was read. With one host it names the lock, which the answer may not.
 func electionSize(s *leaders.Story) string {
 	size := frame.Counted(len(s.Hosts), "host") + ", "
-	if worst := s.Worst(1); len(s.Hosts) == 1 && len(worst) > 0 && !digest.Of(s).NamesLock {
+	if worst := s.Worst(1); len(s.Hosts) == 1 && len(worst) > 0 && !s.Digest.NamesLock {
 		size = cmp.Or(worst[0].From, worst[0].To).Lock + "; "
 	}
 	size = strings.TrimRight(size+strings.TrimSpace(s.Day(0)+" "+s.Zone), ",; ")
@@ -78,7 +78,7 @@ func electionSize(s *leaders.Story) string {
 
 // electionLimits returns the verdict and the doubts that could change it. Each list has up to limit entries.
 func electionLimits(s *leaders.Story, limit int) document.Prose {
-	summary, header := digest.Of(s), s.Audit.Log().Header
+	summary, header := &s.Digest, s.Audit.Log().Header
 	var limits document.Prose
 	switch verdicts := s.Audit.Report.Verdicts[:1]; {
 	case len(s.Doubts) > 0:
@@ -115,8 +115,8 @@ func isUnsureHandover(c *leaders.Change) bool {
 	return c.Between == leaders.Unsure && c.From != nil && c.To != nil
 }
 
-// evidence quotes up to limit of the lines that show a change. It shortens them, but never rewords them.
-func evidence(s *leaders.Story, c *leaders.Change, limit int) document.Prose {
+// explainChange quotes up to limit of the lines that show a change. It shortens them, but never rewords them.
+func explainChange(s *leaders.Story, c *leaders.Change, limit int) document.Prose {
 	events, omitted := outerOnes(c.Evidence, limit)
 	prose := citedLines(sliceutil.Map(events, func(seq int) [3]string {
 		e := s.Audit.Log().Events[seq]

@@ -16,7 +16,7 @@ import (
 // Margin says what a margin prevents and what it costs. Rows of postures without a check are shown for comparison.
 func Margin(f frame.Frame, setup Setup) *document.Brief {
 	t := tableOf(f)
-	checks := func(i int) bool { return t.posture(i).Posture.Check }
+	checks := func(i int) bool { return t.posture(i).Check }
 	rows := sliceutil.Where(t.Having(), checks)
 	// The answer is about the check alone, if it was run: with a fence, the margin hardly matters.
 	lead := rows[max(0, slices.IndexFunc(rows, func(i int) bool { return !isFenced(t.posture(i)) }))]

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/internal/colname"
 	"fence/internal/display"
-	"fence/internal/experiment/rareresult"
 	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/report/document"
@@ -47,9 +47,9 @@ func (t table) rareRates(answer views.RareAnswer, axes []string) []document.Bloc
 		if n == 0 {
 			listing.Columns = append(listing.Columns, document.Column{Head: "95 %", Optional: true})
 		}
-		rates := sliceutil.Map(t.Having(), func(i int) rareresult.Rate { return rareresult.RateOf(t.Frame, k, i) })
+		rates := sliceutil.Map(t.Having(), func(i int) fencekit.RareRate { return fencekit.ReadRareRate(t.Frame, k, i) })
 		write := ratetext.Number
-		isTiny := func(r rareresult.Rate) bool { return r.PerYear.High > 0 && r.PerYear.High < 0.001 }
+		isTiny := func(r fencekit.RareRate) bool { return r.PerYear.High > 0 && r.PerYear.High < 0.001 }
 		if slices.ContainsFunc(rates, isTiny) {
 			write = ratetext.Scientific
 		}
@@ -66,7 +66,7 @@ func (t table) rareRates(answer views.RareAnswer, axes []string) []document.Bloc
 }
 
 // yearlyCells returns a yearly rate and its interval. If a word takes their place, it also explains the word.
-func yearlyCells(r rareresult.Rate, write func(float64) string) (cells []document.Cell, meaning string) {
+func yearlyCells(r fencekit.RareRate, write func(float64) string) (cells []document.Cell, meaning string) {
 	text := "-"
 	switch {
 	case r.IsPrevented():

@@ -17,9 +17,6 @@ import (
 	"fence/fencekit/frame/papertable"
 	"fence/fencekit/lease"
 	"fence/internal/display"
-	"fence/internal/experiment/postureinfo"
-	"fence/internal/experiment/rowinfo"
-	"fence/internal/experiment/tailcaveat"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/report/document"
@@ -46,7 +43,7 @@ type Screen func(frame.Frame, Setup) *document.Brief
 func Of(screen Screen, f frame.Frame, setup Setup) *document.Brief {
 	b, t := screen(f, setup), table{View: views.Of(f)}
 	b.Ran = cmp.Or(setup.Ran, f.Caption())
-	if t.has("sent") && t.Sum("sent")+t.Sum("aborted") == 0 {
+	if t.Has("sent") && t.Sum("sent")+t.Sum("aborted") == 0 {
 		b.Answer, b.Detail = "No client attempts a write, so the trials show nothing.", "Try a longer --horizon."
 	} else if text := views.Unmeasured(f); text != "" {
 		b.Answer, b.Detail = text, ""
@@ -93,15 +90,13 @@ func tableOf(f frame.Frame) table {
 	if t.RepeatsTokens() {
 		t.damage = overwritten
 	}
-	if t.has(lost.column) {
+	if t.Has(lost.column) {
 		if n := len(t.with(lost.column, t.Having())); n > 0 && n >= len(t.with(t.damage.column, t.Having())) {
 			t.damage = lost
 		}
 	}
 	return t
 }
-
-func (t table) has(column string) bool { return slices.Contains(t.Columns(), column) }
 
 // abortsAll reports whether the clients of a row attempt writes, but send none.
 func (t table) abortsAll(row int) bool {
@@ -181,7 +176,7 @@ func (t table) tooFew(purpose string) string {
 }
 
 // posture returns the description of a row's posture.
-func (t table) posture(row int) postureinfo.Row { return postureinfo.Named(t.Plain("posture", row)) }
+func (t table) posture(row int) lease.Posture { return lease.PostureNamed(t.Plain("posture", row)) }
 
 // postureNames returns the postures in the order of their first rows.
 func (t table) postureNames() []string {
@@ -189,16 +184,16 @@ func (t table) postureNames() []string {
 }
 
 // isFenced reports whether a posture's store refuses any write.
-func isFenced(p postureinfo.Row) bool { return p.Posture.Rule != lease.Always }
+func isFenced(p lease.Posture) bool { return p.Rule != lease.Always }
 
 // colorOf returns the colour of a posture.
-func colorOf(p postureinfo.Row) display.Style {
+func colorOf(p lease.Posture) display.Style {
 	switch {
-	case p.Posture == lease.Validated:
+	case p == lease.Validated:
 		return display.Cyan // the nearest to the blue of pictures
 	case isFenced(p):
 		return display.Green
-	case p.Posture.Check:
+	case p.Check:
 		return display.Magenta
 	}
 	return display.Red
@@ -214,8 +209,8 @@ func (t table) cell(column string, row int) document.Cell {
 
 func (t table) intervalCell(column string, row int) document.Cell {
 	if t.IsExact(column, row) {
-		if t.has("posture") && isFenced(t.posture(row)) {
-			return document.Cell{Text: tailcaveat.Prevented, Style: display.Dim}
+		if t.Has("posture") && isFenced(t.posture(row)) {
+			return document.Cell{Text: evidence.Prevented, Style: display.Dim}
 		}
 		return document.Cell{Text: "exact", Style: display.Dim}
 	}
@@ -296,7 +291,7 @@ func (t table) duration(column string, row int) time.Duration {
 // text is like Plain, but does not show an estimate without events as 0.
 func (t table) text(column string, row int) string {
 	if t.NoneSeen(column, row) != "" {
-		return rowinfo.NoneSeen
+		return evidence.NoneSeen
 	}
 	return t.Plain(column, row)
 }

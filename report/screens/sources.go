@@ -8,7 +8,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/display"
-	"fence/internal/experiment/postureinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/report/document"
@@ -36,7 +35,7 @@ func Sources(f frame.Frame, _ Setup) *document.Brief {
 	for _, group := range groups {
 		for _, name := range names {
 			listing.Columns = append(listing.Columns,
-				document.Column{Head: name, Group: group, Style: colorOf(postureinfo.Named(name))})
+				document.Column{Head: name, Group: group, Style: colorOf(lease.PostureNamed(name))})
 		}
 	}
 	for _, i := range slices.Concat(alone, []int{none, all}) {
@@ -60,8 +59,8 @@ func Sources(f frame.Frame, _ Setup) *document.Brief {
 
 func (t table) sourcesAnswer(none int, alone []int) (answer, detail string) {
 	under := ""
-	if p := t.posture(none); p.Posture != lease.Unprotected {
-		under = "with " + p.Phrase + ", "
+	if p := t.posture(none); p != lease.Unprotected {
+		under = "with " + p.Phrase() + ", "
 	}
 	harmful := t.with(t.damage.column, alone)
 	late := slices.DeleteFunc(t.with("unlocked_applied", alone), func(i int) bool {

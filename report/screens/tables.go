@@ -126,7 +126,7 @@ func History(c *history.Conflicts) *document.Brief {
 // LatticeAnswer says whether a predicate held, if the table is about one.
 func LatticeAnswer(v *views.View) string {
 	switch {
-	case !slices.Contains(v.Columns(), "possibly"):
+	case !v.Has("possibly"):
 		return ""
 	case v.Plain("definitely", 0) == "yes":
 		return "The predicate definitely held: it is true at some point in every event order."

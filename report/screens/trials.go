@@ -9,7 +9,6 @@ import (
 	"fence/fencekit/lease"
 	"fence/internal/colname"
 	"fence/internal/display"
-	"fence/internal/experiment/postureinfo"
 	"fence/internal/sliceutil"
 	"fence/report/document"
 	"fence/report/views"
@@ -56,7 +55,7 @@ func Trials(f frame.Frame, counter string, total int) *document.Brief {
 
 // TrialAnswer says what the worst event of one trial is.
 func TrialAnswer(counts lease.Counts, posture lease.Posture) string {
-	with := "In this trial, with " + postureinfo.Named(posture.Name).Phrase + ", "
+	with := "In this trial, with " + posture.Phrase() + ", "
 	for _, event := range []struct {
 		counter lease.Counter
 		happens string

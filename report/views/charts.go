@@ -12,7 +12,6 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/colname"
-	"fence/internal/experiment/rareresult"
 	"fence/internal/textutil"
 	"fence/plots"
 )
@@ -62,7 +61,7 @@ func Attempt(s *lease.Schedule, p lease.Posture, client, attempt int32, about st
 	if err != nil {
 		return nil, err
 	}
-	rareresult.Annotate(runs[0], about)
+	fencekit.Annotate(runs[0], about)
 	hold := lease.HoldID(client, attempt)
 	grant, arrivals, isLate := writesOf(s, p, client, attempt, runs[0])
 	if grant == nil {

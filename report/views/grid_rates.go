@@ -15,7 +15,7 @@ import (
 // in their number of trials. The rates are those that f displays. If differences is true, each rate per trial is
 // followed by its difference to the baseline.
 func GridRates(f frame.Frame, axes []string, differences bool) *document.Table {
-	has := func(name string) bool { return slices.Contains(f.Columns(), name) }
+	has := f.Has
 	measures := sliceutil.Where(f.Shown(), func(name string) bool { return has(name + "_low") })
 	var names []string
 	for _, name := range append(measures, "work_destroyed_per_trial") {

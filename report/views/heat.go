@@ -5,10 +5,10 @@ import (
 	"math"
 	"strings"
 
+	"fence/fencekit"
 	"fence/fencekit/captions"
 	"fence/fencekit/frame"
-	"fence/internal/experiment/rareresult"
-	"fence/internal/experiment/rowinfo"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots"
@@ -25,7 +25,7 @@ type Heat struct {
 // axis alone a curve, or a map over it and the postures where it is not one of numbers.
 func (h Heat) Figure(f frame.Frame) (*plots.Figure, error) {
 	figure, err := h.figure(f)
-	if err == nil && rareresult.HasRates(f) {
+	if err == nil && fencekit.HasRareRates(f) {
 		figure.Title += ifTailsHold
 	}
 	return figure, err
@@ -34,10 +34,10 @@ func (h Heat) Figure(f frame.Frame) (*plots.Figure, error) {
 // LimitsNote returns a sentence about the rows of rare sampling that have no estimate to draw, or "" if there are none.
 func (h Heat) LimitsNote(f frame.Frame) string {
 	n := sliceutil.Count(sliceutil.UpTo(f.Rows()), func(row int) bool {
-		x := rareresult.LimitsOf(f, h.Column, row)
+		x := f.Limits(h.Column, row)
 		return math.IsNaN(x.Estimate) && !math.IsNaN(x.High)
 	})
-	if n == 0 || !rareresult.HasRates(f) {
+	if n == 0 || !fencekit.HasRareRates(f) {
 		return ""
 	}
 	return fmt.Sprintf("There is only an upper limit, and no estimate, in %s; --heat %s_high draws the limits.",
@@ -78,7 +78,7 @@ func (h Heat) figure(f frame.Frame) (*plots.Figure, error) {
 	}
 	all.Title = h.title(f, h.Axes[n-1], h.Axes[n-2])
 	all.Caption = textutil.Sentences(all.Title, captions.Of(f, h.Column).Setup(),
-		rowinfo.BaselineOf(f, h.Column).Sentence()) + "."
+		evidence.BaselineOf(f, h.Column).Sentence()) + "."
 	return all, nil
 }
 
@@ -97,7 +97,7 @@ func (h Heat) single(f frame.Frame) (*plots.Figure, error) {
 // title says which figure is mapped, and over what.
 func (h Heat) title(f frame.Frame, x, y string) string {
 	c, _ := f.Column(h.Column) // the chart reports an unknown column
-	return rowinfo.Readable(c).Over(f).Title() + " by " + inWords(f, x) + " and " + inWords(f, y)
+	return c.ReadableHeading().Over(f).Title() + " by " + inWords(f, x) + " and " + inWords(f, y)
 }
 
 // over is a map of the figure over two columns.
@@ -114,7 +114,7 @@ func facetTitle(f frame.Frame, facets []string) string {
 
 // inWords returns the label of a column without its unit.
 func inWords(f frame.Frame, column string) string {
-	return rowinfo.LabelOf(frame.Must(f.Column(column))).Words
+	return frame.Must(f.Column(column)).Heading().Words
 }
 
 // ForPaper gives a chart the labels and units that a study would give it. It passes an error on.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/lease"
 	"fence/internal/colname"
-	"fence/internal/experiment/postureinfo"
-	"fence/internal/experiment/rareresult"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots"
@@ -73,7 +73,7 @@ func (h Heat) curveTitle(v *View) string {
 	title := textutil.Capitalize(what) + " by " + inWords(v.Frame, h.Axes[0])
 	names, withoutTrend := sliceutil.Distinct(v.texts["posture"]), title
 	if len(names) == 1 {
-		withoutTrend += " with " + posturePhrase(names[0])
+		withoutTrend += " with " + lease.PostureNamed(names[0]).Phrase()
 	}
 	switch {
 	case strings.HasSuffix(h.Column, "_per_trial"):
@@ -87,21 +87,11 @@ func (h Heat) curveTitle(v *View) string {
 	}
 	for _, posture := range names {
 		rows := v.Having("posture", posture)
-		if trend := h.trend(v, rows); trend != "" && !rareresult.HasRates(v.Frame) {
-			return title + ": " + trend + unit + " with " + posturePhrase(posture)
+		if trend := h.trend(v, rows); trend != "" && !fencekit.HasRareRates(v.Frame) {
+			return title + ": " + trend + unit + " with " + lease.PostureNamed(posture).Phrase()
 		}
 	}
 	return withoutTrend
-}
-
-// posturePhrase returns what a sentence calls a posture.
-func posturePhrase(name string) string {
-	for _, row := range postureinfo.Table {
-		if row.Posture.Name == name {
-			return row.Phrase
-		}
-	}
-	return name
 }
 
 // trend describes the values of some rows along the axis, if they go one way and the intervals at the two ends are

@@ -12,7 +12,6 @@ import (
 	"fence/fencekit/steps"
 	"fence/internal/display"
 	"fence/internal/label"
-	"fence/internal/private"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/report/document"
@@ -47,7 +46,7 @@ func notAsExpected(sentence string) string { return "Not as expected: " + senten
 func LessonGiven(s *lesson.Solution) []string {
 	const manySettings = 6
 	var settings, notes []string
-	given := private.Get[*label.Instance](s)
+	given := s.Instance
 	for _, setting := range given.Settings {
 		switch key, value := setting[0], setting[1]; {
 		case key == label.AssumedKey:

@@ -8,8 +8,8 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/protocol"
+	"fence/fencekit/sweepspec"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/provenance"
 	"fence/internal/input/filename"
 	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
@@ -25,7 +25,7 @@ type Origin struct {
 	Program string  `json:"program"`
 	Command string  `json:"command"`
 	Seed    *uint64 `json:"seed,omitempty"` // nil where nothing is drawn
-	provenance.Record
+	sweepspec.Record
 	// Scenario is what was run, for a scenario.
 	Scenario json.RawMessage `json:"scenario,omitempty"`
 	Expected []Outcome       `json:"expected,omitempty"` // what became of what it expects
@@ -43,12 +43,12 @@ type Outcome struct {
 
 // OriginOf returns the origin of an experiment's rows. They may be empty if the experiment varies nothing.
 func OriginOf(e *fencekit.Experiment, rows frame.Frame) Origin {
-	return Origin{Seed: &e.Seed, Record: provenance.OfExperiment(e, rows)}
+	return Origin{Seed: &e.Seed, Record: sweepspec.RecordExperiment(e, rows)}
 }
 
 // OriginOfCosts returns the origin of the rows of [protocol.Family.Costs].
 func OriginOfCosts(f *protocol.Family, o protocol.CostOptions, rows frame.Frame) Origin {
-	return Origin{Seed: new(provenance.FamilySeed(o)), Record: provenance.OfCosts(f, o, rows)}
+	return Origin{Seed: new(sweepspec.FamilySeed(o)), Record: sweepspec.RecordCosts(f, o, rows)}
 }
 
 // PostureNames returns the names of some postures.
@@ -57,7 +57,7 @@ func PostureNames(all []lease.Posture) []string {
 }
 
 // By returns the origin with this program, the command that it was given, and the files that it has read.
-func (from Origin) By(command string, inputs []provenance.Input) Origin {
+func (from Origin) By(command string, inputs []sweepspec.Input) Origin {
 	from.Program, from.Command, from.Inputs = trace.Program, command, inputs
 	return from
 }

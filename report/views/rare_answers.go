@@ -6,12 +6,11 @@ import (
 	"strings"
 	"time"
 
+	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
 	"fence/internal/colname"
-	"fence/internal/experiment/postureinfo"
-	"fence/internal/experiment/rareresult"
-	"fence/internal/experiment/tailcaveat"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -41,7 +40,7 @@ func (v harmView) answer(sentences []string, row int) RareAnswer {
 }
 
 // phrase returns the name that a row's posture has in a sentence.
-func (v harmView) phrase(row int) string { return postureinfo.Named(v.Plain("posture", row)).Phrase }
+func (v harmView) phrase(row int) string { return lease.PostureNamed(v.Plain("posture", row)).Phrase() }
 
 // whyImpossible returns the reason why the model rules harm out, for rows that have the same number of clients.
 func (v harmView) whyImpossible() string {
@@ -87,7 +86,7 @@ const trySmallerMargin = "Try a smaller margin or a longer lease."
 func RareCompareAnswer(f frame.Frame, params ...*lease.Params) RareAnswer {
 	v := harmsOf(f, params...)
 	harms := v.worstFirst()
-	row := mostDamaged(v.Having(), func(i int) rareresult.Rate { return v.rate(harms[0], i) })
+	row := mostDamaged(v.Having(), func(i int) fencekit.RareRate { return v.rate(harms[0], i) })
 	sentences := v.byPostures(harms[0])
 	if v.rate(harms[0], row).IsFirm() {
 		sentences = append(sentences, v.onlyRecorded())
@@ -110,14 +109,14 @@ func (v harmView) countRows() (sentences []string, measured []int) {
 		return []string{aborts + "every row.", trySmallerMargin}, nil
 	}
 	sending := slices.DeleteFunc(v.Having(), v.abortsAll)
-	count := func(rows []int, is func(rareresult.Rate) bool) int {
+	count := func(rows []int, is func(fencekit.RareRate) bool) int {
 		return sliceutil.Count(rows, func(i int) bool { return is(v.worstRate(i)) })
 	}
 	measured = sliceutil.Where(sending, func(i int) bool {
 		return !v.worstRate(i).IsPrevented() && !v.worstRate(i).IsImpossible()
 	})
-	rare, unrecorded := count(measured, rarerThanYearly), count(sending, rareresult.Rate.IsBeyondRecording)
-	unreached := count(measured, rareresult.Rate.IsUnreached)
+	rare, unrecorded := count(measured, rarerThanYearly), count(sending, fencekit.RareRate.IsBeyondRecording)
+	unreached := count(measured, fencekit.RareRate.IsUnreached)
 	subject, total := "damage", fmt.Sprintf(" of %s.", frame.Counted(v.Rows(), "row"))
 	for _, part := range []struct {
 		rows    int
@@ -126,8 +125,8 @@ func (v harmView) countRows() (sentences []string, measured []int) {
 		{len(measured) - rare - unreached, "may happen more than once a year"}, {unreached, "cannot be estimated"},
 		{rare, "is rarer than once a year"},
 		{unrecorded, "needs a fault longer than any recorded"},
-		{count(sending, rareresult.Rate.IsImpossible) - unrecorded, "is " + tailcaveat.Impossible},
-		{count(sending, rareresult.Rate.IsPrevented), "is prevented"},
+		{count(sending, fencekit.RareRate.IsImpossible) - unrecorded, "is " + evidence.Impossible},
+		{count(sending, fencekit.RareRate.IsPrevented), "is prevented"},
 	} {
 		if part.rows > 0 {
 			sentences = append(sentences, fmt.Sprintf("%s %s in %d%s", subject, part.verdict, part.rows, total))

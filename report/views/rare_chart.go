@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/colname"
-	"fence/internal/experiment/rareresult"
 	"fence/internal/ratetext"
 	"fence/plots"
 )
@@ -19,7 +19,7 @@ const ifTailsHold = ", if the distributions' tails are accurate"
 
 // highestRate names a kind of harm and its highest rate, for a picture that does not draw it.
 func (v harmView) highestRate(k lease.Counter) string {
-	row := mostDamaged(v.Having(), func(i int) rareresult.Rate { return v.rate(k, i) })
+	row := mostDamaged(v.Having(), func(i int) fencekit.RareRate { return v.rate(k, i) })
 	rate := v.rate(k, row)
 	often := rate.Often()
 	if rate.PerWrite.High == 0 {
@@ -49,7 +49,7 @@ func RareNotDrawn(f frame.Frame, drawn []string) string {
 func RarePostures(f frame.Frame, unit string) (*plots.Figure, error) {
 	type dot struct {
 		counter, posture string
-		rareresult.Limits
+		frame.Limits
 	}
 	var dots []dot
 	var others []string
@@ -61,7 +61,7 @@ func RarePostures(f frame.Frame, unit string) (*plots.Figure, error) {
 			continue
 		}
 		for row, posture := range v.texts["posture"] {
-			d := dot{colname.InLease(k.String()), posture, rareresult.LimitsOf(f, column, row)}
+			d := dot{colname.InLease(k.String()), posture, f.Limits(column, row)}
 			name := d.counter + " with " + v.phrase(row)
 			switch {
 			case v.rate(k, row).IsImpossible() && !v.rate(k, row).IsBeyondRecording():

@@ -5,10 +5,9 @@ import (
 	"math"
 	"slices"
 
+	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/experiment/rareresult"
-	"fence/internal/experiment/tailcaveat"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -58,20 +57,20 @@ func (v harmView) words(k lease.Counter) harmName {
 // RareEvent returns a clause such as "newer work is destroyed", for a kind of damage or for an unlocked write.
 func RareEvent(f frame.Frame, k lease.Counter) string { return harmsOf(f).words(k).happens }
 
-func (v harmView) rate(k lease.Counter, row int) rareresult.Rate {
-	return rareresult.RateOf(v.Frame, k, row)
+func (v harmView) rate(k lease.Counter, row int) fencekit.RareRate {
+	return fencekit.ReadRareRate(v.Frame, k, row)
 }
 
 // rarerThanYearly reports whether the upper limit of a rate is at most once a year. It is false for what only a
 // recording rules out, however long that is, and if the trials lack a cause.
-func rarerThanYearly(r rareresult.Rate) bool {
+func rarerThanYearly(r fencekit.RareRate) bool {
 	return r.PerYear.High <= 1 && !r.IsBeyondRecording() && !r.IsUnreached()
 }
 
 // compareHarm orders rates from the least to the most alarming. The order is: prevented, rarer than once a year,
 // undecided, estimated above once a year. So if the greatest rate is rarer than once a year, all are.
-func compareHarm(a, b rareresult.Rate) int {
-	key := func(r rareresult.Rate) []float64 {
+func compareHarm(a, b fencekit.RareRate) int {
+	key := func(r fencekit.RareRate) []float64 {
 		switch {
 		case r.IsPrevented():
 			return []float64{0}
@@ -88,21 +87,21 @@ func compareHarm(a, b rareresult.Rate) int {
 }
 
 // worstHarm returns the worst kind of harm in a row, and its rate.
-func (v harmView) worstHarm(row int) (lease.Counter, rareresult.Rate) {
+func (v harmView) worstHarm(row int) (lease.Counter, fencekit.RareRate) {
 	k := slices.MaxFunc(v.harms, func(a, b lease.Counter) int { return compareHarm(v.rate(a, row), v.rate(b, row)) })
 	return k, v.rate(k, row)
 }
 
-func (v harmView) worstRate(row int) rareresult.Rate {
+func (v harmView) worstRate(row int) fencekit.RareRate {
 	_, r := v.worstHarm(row)
 	return r
 }
 
 // worstFirst returns the kinds of harm, ordered by their worst rows.
 func (v harmView) worstFirst() []lease.Counter {
-	worst := map[lease.Counter]rareresult.Rate{}
+	worst := map[lease.Counter]fencekit.RareRate{}
 	for _, k := range v.harms {
-		rates := sliceutil.Map(v.Having(), func(i int) rareresult.Rate { return v.rate(k, i) })
+		rates := sliceutil.Map(v.Having(), func(i int) fencekit.RareRate { return v.rate(k, i) })
 		if len(rates) > 0 {
 			worst[k] = slices.MaxFunc(rates, compareHarm)
 		}
@@ -113,7 +112,7 @@ func (v harmView) worstFirst() []lease.Counter {
 }
 
 // mostDamaged returns the row with the highest rate. Estimates come before upper limits.
-func mostDamaged(rows []int, rate func(row int) rareresult.Rate) int {
+func mostDamaged(rows []int, rate func(row int) fencekit.RareRate) int {
 	size := func(i int) (estimate, limit float64) {
 		r := rate(i)
 		if r.IsFirm() {
@@ -148,8 +147,8 @@ func (v harmView) unreached() string {
 func (v harmView) recorded() string {
 	var nouns []string
 	for _, p := range v.params {
-		for _, u := range tailcaveat.Recordings(p) {
-			nouns = append(nouns, u.Noun+"s")
+		for _, noun := range fencekit.ListRecorded(p) {
+			nouns = append(nouns, noun+"s")
 		}
 	}
 	return textutil.Join(sliceutil.Distinct(nouns), "and")

@@ -8,11 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
-	"fence/internal/experiment/postureinfo"
-	"fence/internal/experiment/rareresult"
-	"fence/internal/experiment/tailcaveat"
 	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 )
@@ -28,7 +27,7 @@ func RareMarginAnswer(f frame.Frame, params ...*lease.Params) RareAnswer {
 		slices.SortFunc(rows, func(i, j int) int { return cmp.Compare(v.margin(i), v.margin(j)) })
 		return rows
 	})
-	checks := func(rows []int) bool { return postureinfo.Named(v.Plain("posture", rows[0])).Posture.Check }
+	checks := func(rows []int) bool { return lease.PostureNamed(v.Plain("posture", rows[0])).Check }
 	if slices.ContainsFunc(curves, checks) { // the margin does not affect the other postures
 		curves = sliceutil.Where(curves, checks)
 	}
@@ -48,19 +47,19 @@ func RareMarginAnswer(f frame.Frame, params ...*lease.Params) RareAnswer {
 // marginVerdict returns the sentences about one posture, whose rows are in the order of their margins, and the row
 // that they are about. The first sentence is not capitalized.
 func (v harmView) marginVerdict(rows []int) (sentences []string, row int) {
-	all := func(is func(rareresult.Rate) bool) bool {
+	all := func(is func(fencekit.RareRate) bool) bool {
 		return !slices.ContainsFunc(rows, func(i int) bool { return !is(v.worstRate(i)) })
 	}
 	first := rows[0]
 	switch r := v.worstRate(first); {
-	case all(rareresult.Rate.IsPrevented):
+	case all(fencekit.RareRate.IsPrevented):
 		return []string{"damage is prevented at every margin."}, first
 	case !r.IsKnown():
 		return []string{"there are too few trials or writes to give a rate."}, first
-	case all(rareresult.Rate.IsImpossible) && r.IsBeyondRecording():
+	case all(fencekit.RareRate.IsImpossible) && r.IsBeyondRecording():
 		return []string{"at any margin, damage happens " + r.Often() + ".", v.recordedAreHarmless()}, first
-	case all(rareresult.Rate.IsImpossible):
-		return []string{"at any margin, damage is " + tailcaveat.Impossible + ".",
+	case all(fencekit.RareRate.IsImpossible):
+		return []string{"at any margin, damage is " + evidence.Impossible + ".",
 			"The reason is that " + v.whyImpossible() + "."}, first
 	}
 	// A margin at which nothing is sent does no damage, but is no answer either.
@@ -144,8 +143,8 @@ func (v *View) margin(row int) time.Duration {
 	return time.Duration(float64(v.Number("margin_ms", row)*1e6) + 0.5)
 }
 
-func (v *View) aborted(row int) rareresult.Limits {
-	return rareresult.LimitsOf(v.Frame, "abort_pct", row)
+func (v *View) aborted(row int) frame.Limits {
+	return v.Frame.Limits("abort_pct", row)
 }
 
 // abortsAll reports whether a row aborts every write, or almost every write.

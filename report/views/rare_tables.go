@@ -6,11 +6,11 @@ import (
 	"strconv"
 	"strings"
 
+	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/papertable"
 	"fence/fencekit/lease"
 	"fence/internal/colname"
-	"fence/internal/experiment/rareresult"
 	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/report/document"
@@ -28,7 +28,7 @@ const (
 
 // weighted writes a rate with its interval, or only its upper limit if it has no estimate.
 func (v *View) weighted(name string, i int) string {
-	x := rareresult.LimitsOf(v.Frame, name, i)
+	x := v.Frame.Limits(name, i)
 	write := ratetext.Scientific
 	if !strings.HasSuffix(name, "_per_write") && max(math.Abs(x.Low), x.High) >= leastDecimal {
 		write = Short
@@ -53,7 +53,7 @@ func (v *View) weighted(name string, i int) string {
 
 // ruledOut reports whether the posture or the model excludes an event in a row.
 func (v *View) ruledOut(k lease.Counter, i int) bool {
-	r := rareresult.RateOf(v.Frame, k, i)
+	r := fencekit.ReadRareRate(v.Frame, k, i)
 	return r.IsPrevented() || r.IsImpossible()
 }
 
@@ -70,7 +70,7 @@ func perWrite(k lease.Counter) figure {
 // perYear shows the rate of a counter per year. It follows perWrite, which gives the reason for a dash.
 func perYear(k lease.Counter) figure {
 	return figureOf(k.String()+"_per_year", func(v *View, name string, i int) string {
-		if v.ruledOut(k, i) && !rareresult.RateOf(v.Frame, k, i).IsBeyondRecording() {
+		if v.ruledOut(k, i) && !fencekit.ReadRareRate(v.Frame, k, i).IsBeyondRecording() {
 			return "-"
 		}
 		return v.weighted(name, i)
@@ -80,7 +80,7 @@ func perYear(k lease.Counter) figure {
 // onlyPerYear is like perYear, for a counter whose rate per write is not shown.
 func onlyPerYear(k lease.Counter) figure {
 	return figureOf(k.String()+"_per_year", func(v *View, name string, i int) string {
-		if r := rareresult.RateOf(v.Frame, k, i); v.ruledOut(k, i) && !r.IsBeyondRecording() {
+		if r := fencekit.ReadRareRate(v.Frame, k, i); v.ruledOut(k, i) && !r.IsBeyondRecording() {
 			return r.Basis
 		}
 		return v.weighted(name, i)
@@ -90,7 +90,7 @@ func onlyPerYear(k lease.Counter) figure {
 // exampleSeed shows the seed of a run with the event, without commas so that it can be copied.
 func exampleSeed(k lease.Counter) figure {
 	return figureOf(k.String()+"_seed", func(v *View, _ string, i int) string {
-		if r := rareresult.RateOf(v.Frame, k, i); r.HasSeed {
+		if r := fencekit.ReadRareRate(v.Frame, k, i); r.HasSeed {
 			return strconv.FormatUint(r.Seed, 10)
 		}
 		return "-"
@@ -101,7 +101,7 @@ var abortShare = figureOf("abort_pct", (*View).weighted)
 
 // possible reports whether the posture of any row allows an event.
 func (v *View) possible(k lease.Counter) bool {
-	allows := func(i int) bool { return !rareresult.RateOf(v.Frame, k, i).IsPrevented() }
+	allows := func(i int) bool { return !fencekit.ReadRareRate(v.Frame, k, i).IsPrevented() }
 	return slices.ContainsFunc(sliceutil.UpTo(v.Rows()), allows)
 }
 
@@ -138,7 +138,7 @@ func RareGrid(f frame.Frame, axes []string, differences bool) *document.Table {
 		figures = append(figures, figureOf(worst.String()+"_diff", (*View).weighted).as("difference per trial"))
 	}
 	figures = append(figures, sliceutil.Map(counters[1:], onlyPerYear)...)
-	if slices.Contains(f.Columns(), "precise") {
+	if f.Has("precise") {
 		figures = append(figures, plainly("trials"), optional(f, "precise"))
 	}
 	for _, name := range f.Shown() { // such as the measures of a precision

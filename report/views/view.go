@@ -12,7 +12,6 @@ import (
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/frame/papertable"
 	"fence/internal/colname"
-	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/report/document"
 )
@@ -141,7 +140,7 @@ func (v *View) against(name string, i int) string {
 func (v *View) NoneSeen(name string, i int) string {
 	c, err := v.Column(name)
 	lows, highs := v.floats[name+"_low"], v.floats[name+"_high"]
-	if err != nil || lows == nil || highs == nil || !rowinfo.SawNoEvent(c, v.Number(name, i), lows[i], highs[i]) {
+	if err != nil || lows == nil || highs == nil || !c.SawNoEvent(v.Number(name, i), lows[i], highs[i]) {
 		return ""
 	}
 	return papertable.UpperLimit(highs[i])
@@ -174,7 +173,7 @@ func (v *View) Label(name string) string {
 	if err != nil {
 		return colname.InLease(name)
 	}
-	l := rowinfo.LabelOf(c)
+	l := c.Heading()
 	return colname.Join(l.Words, l.Unit)
 }
 

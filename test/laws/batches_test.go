@@ -10,7 +10,6 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/study"
-	"fence/internal/experiment/rareresult"
 	"fence/internal/testenv"
 )
 
@@ -58,7 +57,7 @@ func checkSameResults(t *testing.T, columns []string, pooled, whole frame.Frame)
 	}
 	for _, column := range columns {
 		for row := range whole.Rows() {
-			got, want := rareresult.LimitsOf(pooled, column, row), rareresult.LimitsOf(whole, column, row)
+			got, want := pooled.Limits(column, row), whole.Limits(column, row)
 			width, limits := want.High-want.Low, max(math.Abs(got.Low-want.Low), math.Abs(got.High-want.High))
 			if !(math.Abs(got.Estimate-want.Estimate) <= width/100 && limits <= width/5) {
 				t.Errorf("%s in row %d: the batches give %.6g, and one sweep %.6g", column, row+1, got, want)

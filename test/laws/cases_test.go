@@ -8,11 +8,10 @@ import (
 	"strings"
 	"testing"
 
+	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
-	"fence/fencekit/sweepspec"
-	"fence/internal/experiment/rareresult"
 	"fence/internal/testenv"
 )
 
@@ -36,8 +35,8 @@ func TestKnownRatesOfALeader(t *testing.T) {
 		{"crash-every=30m", "takeover_s", 13.2},
 	} {
 		q := parse(leader + c.knobs)
-		got := rareresult.LimitsOf(frame.Must(q.ask()).Frame, c.column, 0)
-		if (comparison{tolerance: 0.05}).differ(got, rareresult.Limits{Estimate: c.want, Low: c.want, High: c.want}) {
+		got := frame.Must(q.ask()).Frame.Limits(c.column, 0)
+		if (comparison{tolerance: 0.05}).differ(got, frame.Limits{Estimate: c.want, Low: c.want, High: c.want}) {
 			t.Errorf("%v: %s = %v, want %v", q, c.column, got, c.want)
 		}
 	}
@@ -53,12 +52,12 @@ func TestKnownRatesOfIdleClients(t *testing.T) {
 		"uniform(50s,70s)": 60, "uniform(0s,5m)": 150} {
 		for _, clients := range []int{1, 3} {
 			q := parse(idle).with("think", think).with("clients", strconv.Itoa(clients))
-			f := sweepspec.WithRates(frame.Must(q.ask()).Frame, "unlocked_arrived_per_year")
+			f := fencekit.WithRates(frame.Must(q.ask()).Frame, "unlocked_arrived_per_year")
 			hourly := float64(clients) * 0.3 * math.Exp(-2) * 3600 / (mean + 1.3)
 			for column, want := range map[string]float64{"unlocked_applied_per_hour": hourly,
 				"unlocked_arrived_per_year": 8766 * hourly} {
-				got := rareresult.LimitsOf(f, column, 0)
-				exact := rareresult.Limits{Estimate: want, Low: want, High: want}
+				got := f.Limits(column, 0)
+				exact := frame.Limits{Estimate: want, Low: want, High: want}
 				if !(got.Estimate > 0) || (comparison{tolerance: 0.1}).differ(got, exact) {
 					t.Errorf("%v: %s = %.4g, want %.4g", q, column, got, want)
 				}
@@ -96,8 +95,8 @@ func TestALimitAllowsForARareDecision(t *testing.T) {
 	for range 5 {
 		q = q.reseeded()
 		f := study.With(sloppy).Sweep(q.words()...).Frame()
-		all := rareresult.LimitsOf(f, "work_destroyed_per_write", 0)
-		got := rareresult.LimitsOf(f, "work_destroyed_per_write", 1)
+		all := f.Limits("work_destroyed_per_write", 0)
+		got := f.Limits("work_destroyed_per_write", 1)
 		if !(got.High >= all.Low*1e-4) {
 			t.Errorf("seed %s: got %v, which is below a 10,000th of %v", q["seed"], got, all)
 		}
@@ -107,8 +106,8 @@ func TestALimitAllowsForARareDecision(t *testing.T) {
 func TestALimitAllowsForAnUnlikelyRival(t *testing.T) {
 	q := parse(rarePauses + "sources=pauses postures=unprotected pause=exp(300ms) work=mix(0.00001:1ms,0.99999:5s)")
 	a := frame.Must(q.ask())
-	late := rareresult.LimitsOf(a.Frame, "unlocked_applied_per_write", 0)
-	got := rareresult.LimitsOf(a.Frame, "work_destroyed_per_write", 0)
+	late := a.Frame.Limits("unlocked_applied_per_write", 0)
+	got := a.Frame.Limits("work_destroyed_per_write", 0)
 	if !(got.High >= late.Low*1e-5) || !mentions(a.warnings, "rival") {
 		t.Errorf("got %v and %q, but one in 100,000 of %v meets a fast rival", got, a.warnings, late)
 	}
@@ -179,9 +178,9 @@ func TestFrozenClocksPreventEveryTakeover(t *testing.T) {
 
 func TestLimitsAllowForWhatStepsCanDo(t *testing.T) {
 	testenv.Slow(t)
-	limits := func(knobs, column string) rareresult.Limits {
+	limits := func(knobs, column string) frame.Limits {
 		q := parse(rarePauses + "trials=2048 sources=pauses+steps " + knobs)
-		return rareresult.LimitsOf(frame.Must(q.ask()).Frame, column, 0)
+		return frame.Must(q.ask()).Frame.Limits(column, 0)
 	}
 	const forward = "postures=check step=forward(1m) step-every="
 	if got, want := limits(forward+"20h", "abort_pct"), limits(forward+"exp(20h)", "abort_pct"); got.High < want.Low {

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"fence/fencekit/dist"
+	"fence/fencekit/frame"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/rareresult"
 	"fence/internal/testenv"
 )
 
@@ -116,7 +116,7 @@ type comparison struct {
 // at most 3 times in 1,000, and 3 times in 100,000 if they are equally wide. A confirmation squares that.
 const widening = 1.5
 
-func (c comparison) widened(x rareresult.Limits) (low, high float64) {
+func (c comparison) widened(x frame.Limits) (low, high float64) {
 	low, high = x.Low/widening, x.High*widening
 	if x.Estimate > 0 {
 		low, high = x.Estimate-widening*(x.Estimate-x.Low), x.Estimate+widening*(x.High-x.Estimate)
@@ -125,7 +125,7 @@ func (c comparison) widened(x rareresult.Limits) (low, high float64) {
 }
 
 // differ reports whether two results contradict each other. A missing limit contradicts nothing.
-func (c comparison) differ(a, b rareresult.Limits) bool {
+func (c comparison) differ(a, b frame.Limits) bool {
 	if c.exact {
 		return a.Estimate != b.Estimate && !(math.IsNaN(a.Estimate) && math.IsNaN(b.Estimate))
 	}
@@ -158,9 +158,9 @@ func (c comparison) of(first, second question) (all []violation) {
 			continue
 		}
 		for row := range a.Rows() {
-			x, y := rareresult.LimitsOf(a.Frame, column, row),
-				rareresult.LimitsOf(b.Frame, column, b.Rows()-a.Rows()+row)
-			x = rareresult.Limits{Estimate: factor * x.Estimate, Low: factor * x.Low, High: factor * x.High}
+			x, y := a.Frame.Limits(column, row),
+				b.Frame.Limits(column, b.Rows()-a.Rows()+row)
+			x = frame.Limits{Estimate: factor * x.Estimate, Low: factor * x.Low, High: factor * x.High}
 			if c.differ(x, y) {
 				all = append(all, violation{fmt.Sprintf("%s in row %d", column, row+1),
 					fmt.Sprintf("%.4g and %.4g%s", x, y, commands)})

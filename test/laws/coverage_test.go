@@ -9,7 +9,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
-	"fence/internal/experiment/rareresult"
 	"fence/internal/notebook/sweepcache"
 	"fence/internal/testenv"
 )
@@ -47,7 +46,7 @@ func checkCoverage(t *testing.T, q question, columns []string, answer func(seed 
 		got := answer(1 + i*size)
 		for _, column := range columns {
 			for row := range truth.Rows() {
-				want, v := rareresult.LimitsOf(truth, column, row).Estimate, rareresult.LimitsOf(got, column, row)
+				want, v := truth.Limits(column, row).Estimate, got.Limits(column, row)
 				if math.IsNaN(v.High) && v.Estimate == 0 { // locks gives unseen writes no upper limit
 					continue
 				}
@@ -60,7 +59,7 @@ func checkCoverage(t *testing.T, q question, columns []string, answer func(seed 
 	for c, count := range misses {
 		if count > mostMisses(n) {
 			t.Errorf("%s in row %d: %d of %d intervals lack the true value %.4g\n%v", c.column, c.row+1, count, n,
-				rareresult.LimitsOf(truth, c.column, c.row).Estimate, q)
+				truth.Limits(c.column, c.row).Estimate, q)
 		}
 	}
 }
@@ -157,7 +156,7 @@ func checkWidths(t *testing.T, columns []string, pooled, whole frame.Frame) {
 	t.Helper()
 	for _, column := range columns {
 		for row := range whole.Rows() {
-			got, want := rareresult.LimitsOf(pooled, column, row), rareresult.LimitsOf(whole, column, row)
+			got, want := pooled.Limits(column, row), whole.Limits(column, row)
 			if !(got.High-got.Low <= 1.5*(want.High-want.Low)) {
 				t.Errorf("%s in row %d: the batches give %.4g, and one sweep %.4g", column, row+1, got, want)
 			}

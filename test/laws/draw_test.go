@@ -16,7 +16,6 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/locks"
 	"fence/fencekit/protocol"
-	"fence/internal/faultsource"
 	"fence/internal/sliceutil"
 )
 
@@ -39,7 +38,7 @@ func choicesIn(text string) []string {
 // textValues holds values for the knobs whose declarations allow any text.
 var textValues = map[string][]string{
 	"identity": {"pod"}, "fault": {"at 9s crash svc; at 12s restart svc"}, "failover-loses": {"0", "1", "3"},
-	"sources": append(faultsource.Names(), "none", "all", strings.Join(faultsource.Names(), "+")),
+	"sources": append(lease.SourceNames(), "none", "all", strings.Join(lease.SourceNames(), "+")),
 }
 
 // modelParameters omits warm-up, since the laws are about its default.

@@ -17,7 +17,6 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/sweepspec"
 	"fence/fencekit/trace"
-	"fence/internal/experiment/rareresult"
 	"fence/internal/notebook/sweepcache"
 	"fence/internal/testenv"
 )
@@ -140,10 +139,10 @@ func TestSeedsCoverALongRun(t *testing.T) {
 		truth := sweep(q.with("seed", strconv.Itoa(seeds+1)).repeated(seeds)).Select(columns...).Frame()
 		replicates := sweep(q.with("seed", "1.."+strconv.Itoa(seeds))).Select(columns...).Frame()
 		for _, column := range columns {
-			want := rareresult.LimitsOf(truth, column, 0).Estimate
+			want := truth.Limits(column, 0).Estimate
 			covered, estimates := 0, make([]float64, seeds)
 			for row := range seeds {
-				got := rareresult.LimitsOf(replicates, column, row)
+				got := replicates.Limits(column, row)
 				estimates[row] = got.Estimate
 				if got.Low <= want && want <= got.High {
 					covered++

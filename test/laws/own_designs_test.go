@@ -15,7 +15,6 @@ import (
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
 	"fence/internal/arith"
-	"fence/internal/experiment/rareresult"
 	"fence/internal/testenv"
 )
 
@@ -62,7 +61,7 @@ func drawDesign(r *rand.Rand) (q question, kind string) {
 func compareWithLongRun(row, long frame.Frame) (isEmpty, differs bool, silent []string) {
 	for _, name := range []string{"leaderless_pct", "takeover_s", "lost_per_hour", "overlap_s_per_hour",
 		"renewals_per_hour"} {
-		got, want := rareresult.LimitsOf(row, name, 0), rareresult.LimitsOf(long, name, 0)
+		got, want := row.Limits(name, 0), long.Limits(name, 0)
 		differs = differs || got.Low > want.High || got.High < want.Low
 		warned := evidence.OfKind(frame.Must(row.Column(name)).Notes(0), evidence.Warning) != nil
 		if !warned && (got.Low > 1.2*want.High || got.High < 0.8*want.Low) {

@@ -16,7 +16,6 @@ import (
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
-	"fence/internal/experiment/rareresult"
 	"fence/internal/notebook/sweepcache"
 	"fence/internal/sliceutil"
 	"fence/internal/testenv"
@@ -94,7 +93,7 @@ func (k recordedSweep) truth(pauses string) map[string]float64 {
 	f := k.run([]string{"pause=" + pauses, fmt.Sprint("pause-rate=", pausesPerSecond)}, 10_000, 100, columns).Frame()
 	values := map[string]float64{}
 	for _, name := range columns {
-		values[name] = rareresult.LimitsOf(f, name, 1).Estimate
+		values[name] = f.Limits(name, 1).Estimate
 	}
 	return values
 }
@@ -116,7 +115,7 @@ func (s *recordedScore) add(k recordedSweep, truth map[string]float64, tables []
 		kind := min(c/len(k.rates), 1)
 		var estimates, widths []float64
 		for _, f := range tables {
-			v := rareresult.LimitsOf(f, name, 1)
+			v := f.Limits(name, 1)
 			if math.IsNaN(v.High) && v.Estimate == 0 { // locks gives unseen writes no upper limit
 				v.Low, v.High = 0, math.Inf(1)
 			}
@@ -247,7 +246,7 @@ func TestIntervalsCoverTheDifferenceOfTwoRecordings(t *testing.T) {
 			a, b := draw(dist.NewStream(seed, "first")), draw(dist.NewStream(seed, "second"))
 			f := study.Sweep("lease=6s", "postures=check", "trials=2000", a+","+strings.TrimPrefix(b, "pause="),
 				"versus="+strings.Replace(a, "=", ":", 1)).Select("abort_pct_diff").Frame()
-			if v := rareresult.LimitsOf(f, "abort_pct_diff", 1); v.Low <= 0 && 0 <= v.High {
+			if v := f.Limits("abort_pct_diff", 1); v.Low <= 0 && 0 <= v.High {
 				held++
 			}
 		}

@@ -41,7 +41,7 @@ func Columns(f frame.Frame) []frame.Column {
 
 // column is like [frame.Frame.Column], but does not spend time on an error message.
 func column(f frame.Frame, name string) (c frame.Column, ok bool) {
-	if !slices.Contains(f.Columns(), name) {
+	if !f.Has(name) {
 		return c, false
 	}
 	return frame.Must(f.Column(name)), true

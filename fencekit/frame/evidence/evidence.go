@@ -70,7 +70,7 @@ const (
 	NoLeader   = "no leader"   // a fault found no leader in Value runs
 	Waited     = "waited"      // Value takeovers had to wait for a restart
 	Outlasted  = "outlasted"   // Value takeovers had not finished when their run ended
-	Baseline   = "baseline"    // written by frame.Concat: the differences in a column have several baselines
+	Baselines  = "baseline"    // written by frame.Concat: the differences in a column have several baselines
 	Unpaired   = "unpaired"    // the limits of a difference allow for any correlation with the baseline
 	Changed    = "changed"     // written by the readers of frame: the file differs from its description
 	Joined     = "joined"      // a join has put the cell beside those of another table

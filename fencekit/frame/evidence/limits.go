@@ -115,7 +115,7 @@ func WithRecordingBounds(f frame.Frame, names ...string) frame.Frame {
 	for _, name := range names {
 		_, period, _ := strings.Cut(name, "_per_")
 		hours := map[string]float64{"hour": 1, "year": duration.MeanYearHours}[period]
-		if hours == 0 || !slices.Contains(f.Columns(), name+"_high") {
+		if hours == 0 || !f.Has(name+"_high") {
 			continue
 		}
 		estimate := frame.Must(f.Column(name))

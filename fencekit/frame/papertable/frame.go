@@ -11,7 +11,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
 	"fence/internal/colname"
-	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -114,7 +113,7 @@ func (b *builder) addCandidates(t *Table, found frame.Column) {
 	if isOptimum {
 		meaning = "not ruled out"
 	}
-	low.Meta.Unit, high.Meta.Unit = rowinfo.LabelOf(found).Unit, rowinfo.LabelOf(found).Unit
+	low.Meta.Unit, high.Meta.Unit = found.Heading().Unit, found.Heading().Unit
 	candidates := &Table{Rows: make([][]string, len(t.Rows))}
 	b.add(candidates, low.WithLabel(colname.Join(meaning, label.Unit)))
 	b.add(candidates, high.WithLabel(colname.Join(meaning, label.Unit)))
@@ -147,10 +146,10 @@ func (b *builder) add(t *Table, c frame.Column) {
 	label := b.label(c)
 	cells := b.cells(c, label)
 	areNames := b.o.Styles[c.Name].rename(c, cells)
-	if areNames || b.isSetting(c) && rowinfo.TimeIn(c) != 0 {
+	if areNames || b.isSetting(c) && c.TimeUnit() != 0 {
 		label.Unit = "" // the cells have it, or need none
 	}
-	if _, measure := rowinfo.CutStatistic(label.Words); measure != "" && b.deviationOf(c.Name) != "" {
+	if _, measure := colname.CutStatistic(label.Words); measure != "" && b.deviationOf(c.Name) != "" {
 		label.Words = measure
 	}
 	words := strings.Join(strings.Fields(label.String()), " ")
@@ -162,10 +161,10 @@ func (b *builder) add(t *Table, c frame.Column) {
 	t.Names = append(t.Names, c.Name)
 	t.Meanings = append(t.Meanings, c.Meta.Meaning)
 	t.Right = append(t.Right, isNumeric(c) && !areNames)
-	reasons := rowinfo.Reasons(b.f, c.Name)
-	for row, isBaseline := range rowinfo.BaselineOf(b.f, c.Name).Rows {
+	reasons := evidence.MissingReasons(b.f, c.Name)
+	for row, isBaseline := range evidence.BaselineOf(b.f, c.Name).Rows {
 		// If a column has several baselines, only the notes of its cells name them.
-		if isBaseline || reasons[row] == rowinfo.NoValue && evidence.OfKind(c.Notes(row), evidence.Baseline) != nil {
+		if isBaseline || reasons[row] == evidence.NoValue && evidence.OfKind(c.Notes(row), evidence.Baselines) != nil {
 			cells[row] = "baseline"
 		}
 		if bold := b.bold[c.Name]; bold != nil && bold[row] {
@@ -188,19 +187,19 @@ func (b *builder) numbers(name string, per float64) []float64 {
 }
 
 // settingCells writes the values of a parameter. Where a search found none, it writes the verdict.
-func (b *builder) settingCells(c frame.Column, label rowinfo.Label) []string {
+func (b *builder) settingCells(c frame.Column, label frame.Heading) []string {
 	values := b.numbers(c.Name, label.Per)
 	cells := sliceutil.Map(values, b.format(c, values, b.isSetting(c), notationOf(values)))
 	_, chosen, _ := colname.CutLabel(c.Label(), c.Unit())
 	// Results are compared with each other, so they share a unit.
 	hasOneUnit := c.Role().Kind == frame.RoleFound || b.o.Styles[c.Name].Decimals != nil || chosen == "s"
-	for row, reason := range rowinfo.Reasons(b.f, c.Name) {
+	for row, reason := range evidence.MissingReasons(b.f, c.Name) {
 		switch {
-		case reason == "" && b.isSetting(c) && rowinfo.TimeIn(c) != 0 && hasOneUnit:
+		case reason == "" && b.isSetting(c) && c.TimeUnit() != 0 && hasOneUnit:
 			cells[row] += " " + label.Unit
-		case reason == "" && b.isSetting(c) && rowinfo.TimeIn(c) != 0:
+		case reason == "" && b.isSetting(c) && c.TimeUnit() != 0:
 			cells[row] = withUnit(values[row], label.Unit)
-		case reason != "" && reason != rowinfo.NoValue && c.Role().Kind == frame.RoleFound && !c.Role().Limit:
+		case reason != "" && reason != evidence.NoValue && c.Role().Kind == frame.RoleFound && !c.Role().Limit:
 			cells[row] = reason
 		}
 	}
@@ -224,8 +223,8 @@ func withUnit(x float64, unit string) string {
 	return bySize.exact(x) + " " + unit
 }
 
-func (b *builder) cells(c frame.Column, label rowinfo.Label) []string {
-	isTime := rowinfo.TimeIn(c) != 0
+func (b *builder) cells(c frame.Column, label frame.Heading) []string {
+	isTime := c.TimeUnit() != 0
 	switch {
 	case isTime && b.isSetting(c), isNumeric(c) && c.Role().Kind == frame.RoleFound:
 		return b.settingCells(c, label)

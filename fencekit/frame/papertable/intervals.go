@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
-	"fence/internal/experiment/rowinfo"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -32,7 +32,7 @@ func (b *builder) estimates(c frame.Column, per float64) []estimate {
 }
 
 // intervalCells writes a column with the limits of the column measure, which for a total is its rate per trial.
-func (b *builder) intervalCells(c frame.Column, label rowinfo.Label, measure string) []string {
+func (b *builder) intervalCells(c frame.Column, label frame.Heading, measure string) []string {
 	estimates, isTotal := b.estimates(c, label.Per), measure != c.Name || c.Role().Kind == frame.RoleTotal
 	n := decimal
 	if !isTotal {
@@ -45,10 +45,10 @@ func (b *builder) intervalCells(c frame.Column, label rowinfo.Label, measure str
 	chosen, common := b.o.Styles[c.Name].Decimals, commonDecimals(estimates, n, b.o.PlusMinus, typed)
 	cells, shown := make([]string, len(estimates)), false
 	for row, e := range estimates {
-		noEvent := rowinfo.SawNoEvent(c, e.value, e.low, e.high)
+		noEvent := c.SawNoEvent(e.value, e.low, e.high)
 		switch {
 		case noEvent && math.IsNaN(e.high):
-			cells[row] = rowinfo.NoneSeen
+			cells[row] = evidence.NoneSeen
 			continue
 		case !e.hasInterval():
 			cells[row] = plain(e.value)

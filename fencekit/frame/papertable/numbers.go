@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/arith"
-	"fence/internal/experiment/rowinfo"
 	"fence/internal/ratetext"
 )
 
@@ -26,7 +26,7 @@ func Short(x float64) string {
 	case size >= 1:
 		return fixed(x, 1)
 	}
-	return strconv.FormatFloat(x, 'g', max(2, rowinfo.NinesDigits(x)), 64)
+	return strconv.FormatFloat(x, 'g', max(2, arith.NinesDigits(x)), 64)
 }
 
 // Whole rounds a number to a whole one, and writes it with commas.
@@ -52,7 +52,7 @@ func (e estimate) hasInterval() bool {
 	noise := 1e-12 * math.Abs(e.value)
 	// A variance from sums of squares loses half the digits, so equal runs can get limits that differ in the eighth.
 	// Such digits do matter in an availability of many nines, and in a large number.
-	if rowinfo.NinesDigits(e.value) < 5 {
+	if arith.NinesDigits(e.value) < 5 {
 		noise = max(noise, min(1e-7*math.Abs(e.value), smallest))
 	}
 	return !unknown && !(math.Abs(e.low-e.value) <= noise && math.Abs(e.high-e.value) <= noise)
@@ -89,7 +89,7 @@ func commonDecimals(column []estimate, n notation, plusMinus, typed bool) int {
 				decimals = max(decimals, 0, digitsIn(x)-1-exponent(x))
 			}
 		case e.hasInterval():
-			decimals = max(decimals, rowinfo.Decimals(e.low, e.high), 1-exponent(e.value))
+			decimals = max(decimals, arith.Decimals(e.low, e.high), 1-exponent(e.value))
 		default:
 			decimals = max(decimals, min(digitsIn(e.value), 3)-1-exponent(e.value))
 		}
@@ -112,7 +112,7 @@ func (e estimate) inBrackets(n notation, least int) string {
 	if !scaled.hasSmall() && !hasLeadingZeros { // otherwise each number has a power of its own
 		e, power, n = scaled, common, decimal
 	}
-	supported := max(least, rowinfo.Decimals(e.low, e.high))
+	supported := max(least, arith.Decimals(e.low, e.high))
 	write := func(x float64) string {
 		if !isFinite(x) || x == 0 {
 			return fixed(x, 0)
@@ -139,7 +139,7 @@ func UpperLimit(high float64) string { return bySize.upperLimit(high) }
 
 func (n notation) upperLimit(high float64) string {
 	if !isFinite(high) {
-		return rowinfo.NoneSeen
+		return evidence.NoneSeen
 	}
 	return "< " + n.significant(ratetext.RoundUp(high), 2)
 }
@@ -235,7 +235,7 @@ func fixed(x float64, decimals int) string {
 	case math.IsInf(x, -1):
 		return "-∞"
 	}
-	if needed := rowinfo.NinesDigits(x); needed > 0 {
+	if needed := arith.NinesDigits(x); needed > 0 {
 		decimals = max(decimals, needed-1-exponent(x))
 	}
 	// 0.0935 is slightly less in binary. The next larger number rounds as the decimal one does, away from zero.

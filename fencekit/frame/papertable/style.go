@@ -11,14 +11,13 @@ import (
 	"fence/fencekit/frame/evidence"
 	"fence/internal/arith"
 	"fence/internal/display"
-	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
 
 // A Style holds an author's settings for a column.
 type Style struct {
-	Names    map[string]string // replace cells, by their [rowinfo.ValueKeys]
+	Names    map[string]string // replace cells, by their [frame.Column.Keys]
 	Decimals *int
 	Bold     string // "min", "max", "row-min", "row-max" or ""
 }
@@ -29,7 +28,7 @@ func (s Style) rename(c frame.Column, cells []string) (all bool) {
 		return false
 	}
 	all = true
-	for row, key := range rowinfo.ValueKeys(c) {
+	for row, key := range c.Keys() {
 		cells[row] = cmp.Or(s.Names[key], cells[row])
 		all = all && s.Names[key] != ""
 	}
@@ -43,7 +42,7 @@ func neededDecimals(x float64, decimals int) int {
 	case x != 0 && math.Round(x*math.Pow10(decimals)) == 0:
 		return -exponent(x)
 	case 99.9 < x && x < 100 || 0.999 < x && x < 1:
-		return max(decimals, rowinfo.NinesDigits(x)-1-exponent(x))
+		return max(decimals, arith.NinesDigits(x)-1-exponent(x))
 	}
 	return decimals
 }
@@ -104,7 +103,7 @@ func (b *builder) findBold() (bold map[string][]bool, sentence string) {
 		for _, rows := range groups {
 			markLowest(bold[name], estimates, rows)
 		}
-		phrases = append(phrases, best+" value of “"+rowinfo.LabelOf(c).Words+"”"+scope)
+		phrases = append(phrases, best+" value of “"+c.Heading().Words+"”"+scope)
 	}
 	if phrases == nil {
 		return nil, ""
@@ -140,7 +139,7 @@ func (b *builder) comparedRows(byRow bool) (groups [][]int, scope string) {
 // forComparison returns the estimates of a column. A baseline is 0, and a value without an interval is its own limits.
 func (b *builder) forComparison(c frame.Column) []estimate {
 	estimates := b.estimates(c, 1)
-	for row, isBaseline := range rowinfo.BaselineOf(b.f, c.Name).Rows {
+	for row, isBaseline := range evidence.BaselineOf(b.f, c.Name).Rows {
 		switch e := &estimates[row]; {
 		case isBaseline:
 			*e = estimate{}

@@ -7,23 +7,23 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
-	"fence/internal/experiment/rowinfo"
+	"fence/internal/colname"
 	"fence/internal/sliceutil"
 )
 
 // label returns the label of a column, with the unit that suits its cells. The summaries of one duration share a unit.
-func (b *builder) label(c frame.Column) rowinfo.Label {
+func (b *builder) label(c frame.Column) frame.Heading {
 	if b.isSetting(c) { // each cell has a unit of its own, whichever the file had
 		c.Meta.Unit = c.Unit()
 	}
-	label := rowinfo.Readable(c)
-	if _, isChosen := rowinfo.Chosen(c); rowinfo.TimeIn(c) == 0 || isChosen {
+	label := c.ReadableHeading()
+	if _, isChosen := c.ChosenHeading(); c.TimeUnit() == 0 || isChosen {
 		return label
 	}
 	sizes := b.seconds(c)
-	_, measure := rowinfo.CutStatistic(label.Words)
+	_, measure := colname.CutStatistic(label.Words)
 	for _, name := range b.o.Columns {
-		if _, of := rowinfo.CutStatistic(rowinfo.LabelOf(b.columns[name]).Words); of == measure && of != "" {
+		if _, of := colname.CutStatistic(b.columns[name].Heading().Words); of == measure && of != "" {
 			sizes = append(sizes, b.seconds(b.columns[name])...)
 		}
 	}
@@ -31,7 +31,7 @@ func (b *builder) label(c frame.Column) rowinfo.Label {
 		return label
 	}
 	// Leading zeros are harder to read than thousands.
-	if !b.isSetting(c) && rowinfo.TimeIn(c) < time.Second && slices.Min(sizes) < 0.1 && slices.Max(sizes) < 100 {
+	if !b.isSetting(c) && c.TimeUnit() < time.Second && slices.Min(sizes) < 0.1 && slices.Max(sizes) < 100 {
 		return label.In("ms")
 	}
 	return label.In("s")
@@ -40,7 +40,7 @@ func (b *builder) label(c frame.Column) rowinfo.Label {
 // seconds returns the sizes of the durations in a column, or else of its lower limits. It omits zeros.
 func (b *builder) seconds(c frame.Column) []float64 {
 	sizes := sliceutil.Map(c.Floats(), func(x float64) float64 {
-		return math.Abs(x) * rowinfo.TimeIn(c).Seconds()
+		return math.Abs(x) * c.TimeUnit().Seconds()
 	})
 	sizes = sliceutil.Where(sizes, func(x float64) bool { return x > 0 && isFinite(x) })
 	if low, ok := b.columns[c.Name+"_low"]; ok && sizes == nil {
@@ -62,7 +62,7 @@ func (b *builder) deviationOf(name string) string {
 }
 
 // deviationCells writes each mean of a column with its standard deviation.
-func (b *builder) deviationCells(c frame.Column, label rowinfo.Label) []string {
+func (b *builder) deviationCells(c frame.Column, label frame.Heading) []string {
 	b.deviations = true
 	means, deviations := b.numbers(c.Name, label.Per), b.numbers(b.deviationOf(c.Name), label.Per)
 	n := notationOf(means)

@@ -77,17 +77,7 @@ func read(notes []frame.Note, high float64) (Cell, bool) {
 // At returns the cell that a row of an estimate stores.
 func At(f frame.Frame, c frame.Column, row int) (Cell, bool) {
 	_, high := evidence.LimitNames(c)
-	return read(c.Notes(row), numberAt(f, high, row))
-}
-
-// numberAt returns a cell of a column of any numbers, or NaN if there is none.
-func numberAt(f frame.Frame, name string, row int) float64 {
-	if c, err := f.Column(name); err == nil {
-		if x, err := strconv.ParseFloat(c.Text(row), 64); err == nil {
-			return x
-		}
-	}
-	return math.NaN()
+	return read(c.Notes(row), f.Float(high, row))
 }
 
 // Converted gives the estimate name the cells of source, of which it is a multiple in each row. Its limits stay.
@@ -98,8 +88,8 @@ func Converted(f frame.Frame, name, source string) frame.Frame {
 	}
 	return f.WithNotes(func(row int) []frame.Note {
 		cell, ok := At(f, from, row)
-		value, high := numberAt(f, name, row), numberAt(f, name+"_high", row)
-		factor := high / numberAt(f, source+"_high", row)
+		value, high := f.Float(name, row), f.Float(name+"_high", row)
+		factor := high / f.Float(source+"_high", row)
 		if value > 0 && cell.Value > 0 {
 			factor = value / cell.Value
 		}

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"fence/internal/arith"
-	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
 )
@@ -46,7 +45,7 @@ func Digits(estimates []Estimate, least int) func(float64) int {
 		for ambiguous[roundingOf(x, digits)] {
 			digits++
 		}
-		nines := rowinfo.NinesDigits(x)
+		nines := arith.NinesDigits(x)
 		if nines <= digits || slices.ContainsFunc(estimates, func(e Estimate) bool { return e.Value > math.Ceil(x) }) {
 			return digits // beside 153, 99.88 is no availability
 		}
@@ -80,7 +79,7 @@ func distinctPairs(estimates []Estimate) (pairs [][2]float64) {
 // shownDigits returns how many digits [Significant] shows of a number.
 func shownDigits(x float64, digits int) int {
 	if size := math.Abs(x); size >= 1e-3 && size < 1e6 {
-		return max(digits, rowinfo.NinesDigits(x), int(math.Floor(math.Log10(size)))+1)
+		return max(digits, arith.NinesDigits(x), int(math.Floor(math.Log10(size)))+1)
 	}
 	return max(2, digits-1) // with an exponent
 }

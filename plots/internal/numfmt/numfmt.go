@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"fence/internal/arith"
-	"fence/internal/experiment/rowinfo"
 	"fence/plots/internal/canvas"
 )
 
@@ -28,7 +27,7 @@ func Significant(x float64, digits int) string {
 	case x == math.Trunc(x):
 		return Fixed(x, 0)
 	}
-	digits = max(digits, rowinfo.NinesDigits(x))
+	digits = max(digits, arith.NinesDigits(x))
 	_, exact, _ := strings.Cut(strconv.FormatFloat(size, 'f', -1, 64), ".")
 	rounded := arith.Round(size, digits) // 9.996 has the digits of 10
 	return Fixed(x, min(len(exact), max(0, digits-1-int(math.Floor(math.Log10(rounded)+1e-9)))))
@@ -58,7 +57,7 @@ func Prose(x float64) string {
 		return fmt.Sprint(x)
 	case size >= 1e9 || size < 1e-4:
 		return canvas.PlainText(Scientific(x, int(math.Floor(math.Log10(size)+1e-9))-2))
-	case rowinfo.NinesDigits(x) > 3:
+	case arith.NinesDigits(x) > 3:
 		return Compact(x)
 	case size >= 999.5: // %.3g would round it to 1e+03
 		return Fixed(x, 0)

@@ -11,7 +11,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
 	"fence/internal/display"
-	"fence/internal/experiment/spantree"
 	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -24,11 +23,11 @@ func (h *Log) Waterfall() *document.Brief {
 	if h.names == nil {
 		return nil
 	}
-	all := spantree.Of(h.log)
+	all := h.log.Operations()
 	if len(all) == 0 {
 		return nil
 	}
-	services := sliceutil.Distinct(sliceutil.Map(all, func(s *spantree.Span) string { return s.Service }))
+	services := sliceutil.Distinct(sliceutil.Map(all, func(s *trace.Operation) string { return s.Service }))
 	b := &document.Brief{More: "--all shows each event with its logical clocks. --why EVENT shows its causes.",
 		Ran: fmt.Sprintf("%s; %s, %s, %s; %s", h.Name, frame.Counted(len(services), "service"),
 			frame.Counted(len(all), "span"), frame.Counted(len(h.log.Events), "event"), trace.Program)}
@@ -39,7 +38,7 @@ func (h *Log) Waterfall() *document.Brief {
 }
 
 // moved returns a span of each service whose clock had to be corrected.
-func moved(all []*spantree.Span) (first []*spantree.Span) {
+func moved(all []*trace.Operation) (first []*trace.Operation) {
 	seen := map[string]bool{}
 	for _, s := range all {
 		if s.Moved != 0 && !seen[s.Service] {
@@ -50,7 +49,7 @@ func moved(all []*spantree.Span) (first []*spantree.Span) {
 	return first
 }
 
-func waterfallAnswer(all []*spantree.Span, contradictions int) (answer, detail string) {
+func waterfallAnswer(all []*trace.Operation, contradictions int) (answer, detail string) {
 	clocks := "The timestamps agree with the order of the calls"
 	switch shifted := moved(all); {
 	case len(shifted) == 1:
@@ -65,7 +64,7 @@ func waterfallAnswer(all []*spantree.Span, contradictions int) (answer, detail s
 	case contradictions > 0:
 		clocks = "Some timestamps contradict the order of the calls"
 	}
-	failed := sliceutil.Where(all, func(s *spantree.Span) bool { return s.Failed })
+	failed := sliceutil.Where(all, func(s *trace.Operation) bool { return s.Failed })
 	if failed == nil {
 		return clocks + ", and no call failed.", ""
 	}
@@ -80,11 +79,11 @@ func waterfallAnswer(all []*spantree.Span, contradictions int) (answer, detail s
 }
 
 // waterfall lists the first spans, each below its parent.
-func waterfall(all []*spantree.Span) *document.Listing {
+func waterfall(all []*trace.Operation) *document.Listing {
 	const deepest = 5
 	shown := all[:min(len(all), document.BriefHeight)]
 	start := shown[0].Start
-	end := slices.Max(sliceutil.Map(shown, func(s *spantree.Span) time.Duration { return s.End }))
+	end := slices.Max(sliceutil.Map(shown, func(s *trace.Operation) time.Duration { return s.End }))
 	whole := float64(max(1, end-start))
 	l := &document.Listing{Omitted: len(all) - len(shown), Columns: []document.Column{{Head: "span", Left: true},
 		{Head: "service", Left: true}, {Head: "start, ms"}, {Head: "took, ms"}, {Bar: 25}}}
@@ -107,7 +106,7 @@ func waterfall(all []*spantree.Span) *document.Listing {
 }
 
 // waterfallNotes says what was corrected, and what is in doubt.
-func (h *Log) waterfallNotes(all []*spantree.Span, contradictions []string) (notes document.Prose) {
+func (h *Log) waterfallNotes(all []*trace.Operation, contradictions []string) (notes document.Prose) {
 	if shifted := moved(all); len(shifted) > 0 {
 		how := "in time"
 		if by := shifted[0].Moved; len(shifted) == 1 && by >= time.Millisecond {

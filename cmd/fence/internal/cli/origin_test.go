@@ -11,14 +11,14 @@ import (
 
 	. "fence/cmd/fence/internal/clitest"
 	"fence/fencekit/frame"
-	"fence/internal/experiment/provenance"
+	"fence/fencekit/sweepspec"
 	"fence/internal/testenv"
 )
 
 const slowPauses, fastPauses = "# recorded: 100s\npause_ms\n4000\n5000\n", "# recorded: 10s\npause_ms\n4000\n6000\n"
 
 // recordOf runs a command and returns the record in its .meta.json file.
-func recordOf(t *testing.T, args string) (r provenance.Record) {
+func recordOf(t *testing.T, args string) (r sweepspec.Record) {
 	t.Helper()
 	MustRun(t, append(Words(args), "-o", "z.csv")...)
 	if err := json.Unmarshal(frame.Must(os.ReadFile("z.csv.meta.json")), &r); err != nil {
@@ -96,7 +96,7 @@ func TestResultsHaveTheDigestsOfTheirInputs(t *testing.T) {
 	digest := func(text string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(text))) }
 	for folder, want := range map[string]string{"in": "in/", filepath.Join(dir, "in"): ""} {
 		MustRun(t, "compare", "--trials", "2", "--params", filepath.Join(folder, "p.yaml"), "-o", "z.csv")
-		var r provenance.Record
+		var r sweepspec.Record
 		err := json.Unmarshal(frame.Must(os.ReadFile("z.csv.meta.json")), &r)
 		want = fmt.Sprintf("[{%sp.yaml %s} {%[1]sslow.csv %[3]s}]", want, digest(params), digest(slowPauses))
 		if got := fmt.Sprint(r.Inputs); err != nil || got != want {

@@ -10,7 +10,6 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
-	"fence/internal/experiment/rareresult"
 	"fence/plots"
 	"fence/report/screens"
 	"fence/report/views"
@@ -62,7 +61,7 @@ func (c *comparison) run(ctx context.Context, m *model, e fencekit.Experiment) (
 }
 
 func (c *comparison) chart(f frame.Frame) (*plots.Figure, error) {
-	rare, chart := rareresult.HasRates(f), plots.Postures{Unprotected: c.unprotected}
+	rare, chart := fencekit.HasRareRates(f), plots.Postures{Unprotected: c.unprotected}
 	switch {
 	case rare && c.per.given:
 		return views.RarePostures(f, c.per.unit)

@@ -10,7 +10,6 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/sweepspec"
-	"fence/internal/experiment/rareresult"
 	"fence/report/document"
 	"fence/report/views"
 )
@@ -90,7 +89,7 @@ func (q *question) preciseColumn(f frame.Frame) string {
 	if _, err := fencekit.ParseCounter(name); err != nil {
 		return name
 	}
-	if rareresult.HasRates(f) {
+	if fencekit.HasRareRates(f) {
 		return name + "_per_year"
 	}
 	return name + "_per_trial"

@@ -7,7 +7,7 @@ import (
 	"fence/cmd/fence/internal/cli"
 	"fence/fencekit"
 	"fence/fencekit/frame"
-	"fence/internal/experiment/provenance"
+	"fence/fencekit/sweepspec"
 	"fence/internal/textutil"
 	"fence/plots"
 	"fence/report/document"
@@ -68,7 +68,7 @@ func (m *model) writeRows(e *fencekit.Experiment, f frame.Frame, p presentation)
 // originOf returns the origin of an experiment's rows.
 func (m *model) originOf(e *fencekit.Experiment, rows frame.Frame) views.Origin {
 	if m.grid != nil {
-		return views.Origin{Seed: &e.Seed, Record: provenance.OfGrid(m.grid, rows)}
+		return views.Origin{Seed: &e.Seed, Record: sweepspec.RecordGrid(m.grid, rows)}
 	}
 	return views.OriginOf(e, rows)
 }

@@ -6,9 +6,8 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
-	"fence/internal/experiment/rareresult"
-	"fence/internal/experiment/tailcaveat"
 )
 
 // This file chooses and describes the run that lanes, explain and schedule show with rare sampling.
@@ -20,7 +19,7 @@ that destroys work. If there is none, it finds a trial with an unlocked write.`
 
 // A rareRun is the weighted trial that a command shows. The zero value stands for plain sampling.
 type rareRun struct {
-	rareresult.Run
+	fencekit.RareRun
 	about   string // says what the run shows, and how often that happens
 	summary string // is like about, without the method
 }
@@ -41,18 +40,18 @@ func (m *model) chooseRare(e *fencekit.Experiment, forPrograms bool) (run rareRu
 	measured := *e
 	measured.Seed, measured.Trials = fencekit.New().Seed, 0
 	measured.Progress = trialProgress(m.a, &measured)
-	rates, err := rareresult.Measure(m.a.Ctx, measured)
+	rates, err := fencekit.MeasureRare(m.a.Ctx, measured)
 	if err != nil {
 		return run, err
 	}
 	if !given {
-		seed, found := rareresult.Example(rates)
+		seed, found := fencekit.FindRareExample(rates)
 		if !found {
 			return run, noRareRun(e, rates)
 		}
 		e.Seed = seed
 	}
-	if run.Run, err = rareresult.Look(*e, e.Seed); err != nil {
+	if run.RareRun, err = fencekit.RunRare(*e, e.Seed); err != nil {
 		return run, err
 	}
 	run.about, run.summary, err = run.Describe(m.a.Ctx, measured, rates)
@@ -65,11 +64,11 @@ func (m *model) chooseRare(e *fencekit.Experiment, forPrograms bool) (run rareRu
 
 // noRareRun returns the error for rates without any late write.
 func noRareRun(e *fencekit.Experiment, rates frame.Frame) error {
-	late := rareresult.RateOf(rates, lease.UnlockedArrived, 0)
+	late := fencekit.ReadRareRate(rates, lease.UnlockedArrived, 0)
 	why := "it happens " + late.Often()
 	if late.IsImpossible() {
 		why = "it is " + late.Basis
 	}
 	return fmt.Errorf("rare sampling found no unlocked write under %s: %s. %s Change the parameters, "+
-		"or choose any trial with --seed", e.Postures[0].Name, why, tailcaveat.Caveat("That holds"))
+		"or choose any trial with --seed", e.Postures[0].Name, why, evidence.TailSentence("That holds"))
 }

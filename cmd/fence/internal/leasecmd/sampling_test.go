@@ -15,8 +15,8 @@ import (
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
 	"fence/cmd/fence/internal/leasecmd"
+	"fence/fencekit"
 	"fence/fencekit/frame"
-	"fence/fencekit/sweepspec"
 	"fence/internal/testenv"
 )
 
@@ -170,8 +170,8 @@ func TestWhatIgnoresTheWeightsIsRefused(t *testing.T) {
 func TestHeatOffersTheColumnsOfRareSampling(t *testing.T) {
 	t.Chdir(t.TempDir())
 	rarely(t, "compare --trials 2 -o t.csv") // a ratio needs the baseline from the .meta.json file
-	table := sweepspec.WithRates(frame.Must(frame.ReadFile("t.csv")), leasecmd.FiguresOf(true)...)
-	got := frame.Must(sweepspec.WithNormalised(table, frame.Frame{}, leasecmd.FiguresOf(true)...)).Columns()
+	table := fencekit.WithRates(frame.Must(frame.ReadFile("t.csv")), leasecmd.FiguresOf(true)...)
+	got := frame.Must(fencekit.WithNormalised(table, frame.Frame{}, leasecmd.FiguresOf(true)...)).Columns()
 	got = slices.DeleteFunc(got, regexp.MustCompile(`^posture$|_basis$|_seed$`).MatchString)
 	if want := leasecmd.FiguresOf(true); !slices.Equal(slices.Sorted(slices.Values(got)),
 		slices.Sorted(slices.Values(want))) {

@@ -177,7 +177,7 @@ func (s shown) setup(m *model, e *fencekit.Experiment, f frame.Frame) screens.Se
 	case s.question != nil: // only the caption of a grid says what varies
 		setup.Versus = len(s.question.versus) > 0
 		for _, column := range []string{s.question.preciseColumn(f), m.heatColumn()} {
-			if slices.Contains(f.Columns(), column) {
+			if f.Has(column) {
 				setup.Measure = column
 			}
 		}

@@ -6,8 +6,8 @@ import (
 
 	"fence/cmd/fence/internal/cli"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/protocol"
-	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/plots"
 	"fence/report/document"
@@ -35,7 +35,7 @@ func writeDetails(o *cli.Output, f *protocol.Family, options protocol.CostOption
 			return views.Wide(last + 1)(rows)
 		}
 		labels := append(slices.Clip(series), rows.Columns()[last])
-		return views.Details(rows, labels, rowinfo.DetailColumns(rows))
+		return views.Details(rows, labels, evidence.DetailColumns(rows))
 	})
 }
 
@@ -45,7 +45,7 @@ func detailFigure(rows frame.Frame, series []string, measure string, q protocol.
 	if len(series) > 0 {
 		by, series = series[0], series[1:]
 	}
-	if slices.Contains(rows.Columns(), "time_s") {
+	if rows.Has("time_s") {
 		return plots.Curves{X: "time_s", Y: cmp.Or(measure, "applied_per_s"), By: by, AndBy: series,
 			Joined: true, Bands: true, Steps: true}.Figure(rows)
 	}

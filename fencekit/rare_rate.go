@@ -1,0 +1,97 @@
+package fencekit
+
+import (
+	"fmt"
+	"math"
+	"strconv"
+	"strings"
+
+	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
+	"fence/fencekit/lease"
+	"fence/internal/ratetext"
+)
+
+// HasRareRates reports whether a table has the weighted rates of rare sampling.
+func HasRareRates(f frame.Frame) bool { return f.Has("work_destroyed_basis") }
+
+// A RareRate holds what a row of weighted trials says about one counter.
+type RareRate struct {
+	PerWrite, PerYear frame.Limits
+	Basis             string
+	// Seed is the seed of an example, if HasSeed is true.
+	Seed    uint64
+	HasSeed bool
+}
+
+// ReadRareRate reads the rate of a counter in one row.
+func ReadRareRate(f frame.Frame, k lease.Counter, row int) RareRate {
+	name := k.String()
+	r := RareRate{PerWrite: f.Limits(name+"_per_write", row), PerYear: f.Limits(name+"_per_year", row)}
+	r.Basis, _ = frame.Cell[string](f, name+"_basis", row) // it is empty without the column
+	if seeds, err := f.Column(name + "_seed"); err == nil && !seeds.Missing(row) {
+		r.Seed, r.HasSeed = uint64(frame.Must(frame.Cell[int64](f, name+"_seed", row))), true
+	}
+	return r
+}
+
+// IsFirm reports whether the rate has an estimate from enough hits.
+func (r RareRate) IsFirm() bool { return r.PerWrite.Estimate > 0 }
+
+// IsPrevented reports whether the posture rules the event out.
+func (r RareRate) IsPrevented() bool { return r.Basis == evidence.Prevented }
+
+// IsImpossible reports whether the longest faults of the model fit into the lease, or the event needs a second client
+// and there is none. The upper limit is still above 0 if a recording supplies the faults.
+func (r RareRate) IsImpossible() bool { return r.Basis == evidence.Impossible }
+
+// IsBeyondRecording reports whether the event needs a fault that is longer than any in a recording.
+func (r RareRate) IsBeyondRecording() bool { return r.IsImpossible() && r.PerWrite.High > 0 }
+
+// IsUnreached reports whether the upper limit is mostly that of a cause which the trials lack. Basis names the cause.
+func (r RareRate) IsUnreached() bool { return evidence.IsUnreached(r.Basis) }
+
+// IsKnown reports whether the rate has at least an upper limit.
+func (r RareRate) IsKnown() bool { return !math.IsNaN(r.PerWrite.High) }
+
+// Often says how often the event happens, such as "once in 1,400 years". It gives only the upper limit of a rate
+// that is not firm.
+func (r RareRate) Often() string {
+	switch {
+	case !r.IsKnown():
+		return "at an unknown rate"
+	case r.IsFirm() && r.PerYear.High > 20*r.PerYear.Estimate: // the trials lack what may be the main cause
+		return "between " + ratetext.Often(r.PerYear.Estimate) + " and " + ratetext.OftenAtMost(r.PerYear.High)
+	case r.IsFirm():
+		return ratetext.Often(r.PerYear.Estimate)
+	case r.PerWrite.High == 0:
+		return "never"
+	}
+	return "at most " + ratetext.OftenAtMost(r.PerYear.High)
+}
+
+// formatPerWriteWithLimits is like inWrites, and adds the limits for the same number of writes.
+func formatPerWriteWithLimits(x frame.Limits) string {
+	_, power, _ := strings.Cut(strconv.FormatFloat(x.Estimate, 'e', 1, 64), "e")
+	n, _ := strconv.Atoi(power)
+	unit := math.Pow10(min(n, 0))
+	return fmt.Sprintf("%s (95 %% interval: %s to %s)", formatPerWrite(x.Estimate), ratetext.Number(x.Low/unit),
+		ratetext.Number(x.High/unit))
+}
+
+// formatPerWrite writes a positive rate per write as in "3 times in 10^11 writes".
+func formatPerWrite(x float64) string {
+	digits, power, _ := strings.Cut(strconv.FormatFloat(x, 'e', 1, 64), "e")
+	n, _ := strconv.Atoi(power)
+	times := strings.TrimSuffix(digits, ".0") + " times"
+	if digits == "1.0" {
+		times = "once"
+	}
+	switch {
+	case n >= 0:
+		return ratetext.Number(x) + " times per write"
+	case n >= -6:
+		return times + " in " + frame.Grouped(int64(math.Pow10(-n))) + " writes"
+	}
+	return fmt.Sprintf("%s in 10^%d writes", times, -n)
+}
