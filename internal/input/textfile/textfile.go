@@ -8,11 +8,12 @@ import (
 	"bufio"
 	"bytes"
 	"compress/gzip"
-	"encoding/binary"
 	"fmt"
 	"io"
 	"math"
 	"strings"
+
+	"golang.org/x/text/encoding/unicode"
 
 	"fence/internal/input/infile"
 )
@@ -72,9 +73,9 @@ func decode(r io.Reader, limit int64) (io.Reader, error) {
 	}
 	switch {
 	case strings.HasPrefix(head, "\xff\xfe") || zeroInTurn(head, 1):
-		return newFromUTF16(in, binary.LittleEndian), nil
+		return unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewDecoder().Reader(in), nil
 	case strings.HasPrefix(head, "\xfe\xff") || zeroInTurn(head, 0):
-		return newFromUTF16(in, binary.BigEndian), nil
+		return unicode.UTF16(unicode.BigEndian, unicode.UseBOM).NewDecoder().Reader(in), nil
 	case strings.HasPrefix(head, "\ufeff"):
 		_, err = in.Discard(len("\ufeff"))
 	}
