@@ -12,6 +12,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/internal/colname"
+	"fence/internal/display"
 	"fence/internal/experiment/rowinfo"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
@@ -230,20 +231,12 @@ func (d costsData) label(p *canvas.Renderer, s costSeries) (lines []string, form
 
 // packed fills the lines of a label with pieces, and breaks a piece only if it is too long for a line.
 func packed(p *canvas.Renderer, pieces []string) (lines []string) {
-	style, width, line := p.TextStyle(p.TickSize, p.Ink), 20*p.TickSize, ""
-	end := func() {
+	style, width := p.TextStyle(p.TickSize, p.Ink), 20*p.TickSize
+	for _, line := range display.Fill(pieces, "", width, style.Width) {
 		for _, part := range p.Wrap(p.TickSize, line, 1.15*width) { // wrap measures bold type
 			lines = append(lines, canvas.Elide(style, part, 1.15*width))
 		}
-		line = ""
 	}
-	for _, piece := range pieces {
-		if line != "" && style.Width(line+piece) > width {
-			end()
-		}
-		line += piece
-	}
-	end()
 	return lines
 }
 

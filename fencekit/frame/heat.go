@@ -323,23 +323,7 @@ func flush(s string, to int, right bool) string {
 
 // filled joins words into lines no wider than the limit, as far as the words allow.
 func filled(words []string, between string, limit int) string {
-	var b strings.Builder
-	at := 0
-	for _, w := range words {
-		n := display.Width(w)
-		switch {
-		case at == 0:
-		case at+len(between)+n > limit:
-			b.WriteByte('\n')
-			at = 0
-		default:
-			b.WriteString(between)
-			at += len(between)
-		}
-		b.WriteString(w)
-		at += n
-	}
-	return b.String() + "\n"
+	return strings.Join(display.Fill(words, between, limit, display.Width), "\n") + "\n"
 }
 
 // figures returns the cells as a heat map has them, "" where missing: floats and durations to three digits.

@@ -26,5 +26,5 @@ func broken(line string, limit int) string {
 			words, word = append(words, head), word[len(head):]
 		}
 	}
-	return strings.TrimSuffix(filled(words, " ", limit), "\n")
+	return strings.Join(display.Fill(words, " ", limit, display.Width), "\n")
 }

@@ -1,19 +1,25 @@
 package display
 
-import "strings"
+import (
+	"cmp"
+	"strings"
+)
 
 // Wrap breaks a text between words into lines of at most a width, as far as its words allow.
-func Wrap(text string, width int) []string {
+func Wrap(text string, width int) []string { return Fill(strings.Fields(text), " ", width, Width) }
+
+// Fill joins words with a separator into lines that measure at most width. A wider word gets a line of its own.
+// Without words, the result is one empty line.
+func Fill[W cmp.Ordered](words []string, separator string, width W, measure func(string) W) []string {
 	lines := []string{""}
-	for word := range strings.FieldsSeq(text) {
-		at := &lines[len(lines)-1]
-		switch {
-		case *at == "":
-			*at = word
-		case Width(*at)+1+Width(word) > width:
+	for _, word := range words {
+		last := &lines[len(lines)-1]
+		if *last == "" {
+			*last = word
+		} else if longer := *last + separator + word; measure(longer) <= width {
+			*last = longer
+		} else {
 			lines = append(lines, word)
-		default:
-			*at += " " + word
 		}
 	}
 	return lines
