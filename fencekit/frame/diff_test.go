@@ -101,7 +101,7 @@ func TestDiff(t *testing.T) {
 			`column "c2": row 0 2 and -1`, `column "c3": row 0 3 and -1`, `column "c4": row 0 4 and -1`,
 			`and 15 more with other cells`}},
 		{frame.Frame{}, frame.Frame{}.WithCaption(strings.Repeat("x", 1000)),
-			[]string{`caption: "" and "` + strings.Repeat("x", 40) + `..."`}},
+			[]string{`caption: "" and "` + strings.Repeat("x", 60) + `…"`}},
 	}
 	for _, c := range cases {
 		if got, want := frame.Diff(c.a, c.b), strings.Join(c.want, "\n"); got != want {

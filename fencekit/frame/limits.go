@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"strconv"
-	"strings"
 
 	"fence/internal/input/table"
 	"fence/internal/input/textfile"
@@ -26,9 +25,6 @@ const (
 	sparseShare = 100
 )
 
-// shownField bounds, in bytes, how much of a field an error repeats.
-const shownField = 40
-
 // ParseError describes malformed input and its position. [ReadCSV], [ReadJSON] and [ReadFile] return it wrapped; use
 // [errors.As] to get it.
 type ParseError struct {
@@ -42,7 +38,7 @@ type ParseError struct {
 func (e *ParseError) Error() string {
 	field := ""
 	if e.Field != "" {
-		field = ", field " + strconv.Quote(cutShort(e.Field))
+		field = ", field " + quoted(e.Field)
 	}
 	return fmt.Sprintf("line %d, column %d%s: %s", e.Line, e.Column, field, e.Reason)
 }
@@ -68,18 +64,5 @@ func checkInput(r io.Reader, maxField, maxRow int) error {
 	return nil
 }
 
-// cutShort cuts a text that is too long to be repeated in an error.
-func cutShort(s string) string {
-	if len(s) <= shownField {
-		return s
-	}
-	return strings.ToValidUTF8(s[:shownField], "") + "..."
-}
-
 // quoted returns a field as an error repeats it.
-func quoted[T string | []byte](field T) string {
-	if len(field) > shownField {
-		field = field[:shownField+1] // no more than cutShort needs to see that it is long
-	}
-	return strconv.Quote(cutShort(string(field)))
-}
+func quoted(field string) string { return strconv.Quote(textfile.Clip(field)) }

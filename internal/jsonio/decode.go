@@ -168,7 +168,7 @@ func describeValue(value []byte) string {
 		return "an object"
 	case value[0] == '[':
 		return "a list"
-	case len(value) > 60:
+	case len(value) > 60: // as textfile.Clip, whose import would add seven packages to a cell that uses only nb
 		return strings.ToValidUTF8(string(value[:60]), "") + "…"
 	}
 	return string(value)
