@@ -78,8 +78,12 @@ func (t *Reader) HasPlainPoints(column int) bool {
 // Respell returns a number in any spelling as strconv reads it, without regard to the other cells. It returns "" for
 // 1,234, which could mean two things, and false if the text is no number.
 func Respell(text string) (plain string, isNumber bool) {
-	point, comma := respell(text, '.'), respell(text, ',')
-	if point != "" && comma != "" && point != comma && strings.Contains(text, ",") {
+	point := respell(text, '.')
+	if point != "" && !strings.Contains(text, ",") {
+		return point, true
+	}
+	comma := respell(text, ',')
+	if point != "" && comma != "" && point != comma {
 		return "", true
 	}
 	return cmp.Or(point, comma), (point != "" || comma != "") && !isAddress(text)
