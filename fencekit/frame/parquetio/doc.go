@@ -47,6 +47,12 @@
 //
 // A damaged or malicious file causes an error, not a crash, and [MaxBytes] limits the memory allocated for it.
 // Corruption that leaves the file well formed cannot be detected.
+//
+// To keep that promise, the package reads pages itself. The reader of parquet-go 0.32.1 allocates whatever a file
+// declares: a few bytes in a Thrift list, a Snappy block, a run length or a DELTA header ask for 4 to 192 GiB. It
+// retries a damaged LZ4 block with twice the buffer until memory runs out, and follows nested metadata until the stack
+// overflows. A Go program cannot recover from either. Run lengths and DELTA headers lie inside the compressed data, so
+// checks before the library would have to decompress and walk every page, which is most of a reader.
 package parquetio
 
 // SchemaKey is the key of the file's metadata under which the schema of the frame stands.

@@ -24,8 +24,7 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// file reads the pages of a file. The library's reader of pages is not used: it takes the sizes in headers, in compressed blocks
-// and in run lengths at their word, each of which may ask for gigabytes in a few bytes.
+// file reads the pages of a file. The package comment says why the library does not.
 type file struct {
 	data   []byte
 	meta   *format.FileMetaData

@@ -28,7 +28,8 @@ const (
 )
 
 // layoutOf reports whether a file begins like a CSV export. A spreadsheet pads a title with empty cells, so the header
-// is the first of the candidate lines with the most known names.
+// is the first of the candidate lines with the most known names. Package table cannot decide this: it judges by
+// numbers, which a log lacks, and takes a message with stray quotes for a sign of the wrong separator.
 func (o *opener) layoutOf(head []byte) (best layout, found bool) {
 	rest := head
 	for skipped := range maxTitleLines {
