@@ -38,6 +38,7 @@ func (e *endless) Read(b []byte) (int, error) {
 func TestTwoGigabytesOfOneLineAreRefusedEarly(t *testing.T) {
 	testenv.Slow(t)
 	const size = 2 << 30
+	const unended = "no value ends within 1048576 bytes; a closing quote may be missing"
 	csv := func(r io.Reader) error { _, err := frame.ReadCSV(r); return err }
 	rows := func(r io.Reader) error { _, err := frame.ReadJSON(r); return err }
 	cases := []struct {
@@ -59,13 +60,11 @@ func TestTwoGigabytesOfOneLineAreRefusedEarly(t *testing.T) {
 		{"many fields of some length", csv, "a,b\n", strings.Repeat("x", 1000) + ",", 34,
 			"line 2, column 16776761: the row is longer than 16777216 bytes"},
 		{"a schema", csv, "# frame: ", "x", 34, "line 1, column 1: the line is longer than 16777216 bytes"},
-		{"a string", rows, `[{"a":"`, "x", 3,
-			`line 1, column 7, field "a": a string of more than 1048576 bytes: is its quote ever closed?`},
-		{"a key", rows, `[{"`, "x", 3,
-			"line 1, column 3: a string of more than 1048576 bytes: is its quote ever closed?"},
-		{"a number", rows, `[{"a":`, "1", 3, `line 1, column 7, field "a": the field is longer than 1048576 bytes`},
-		{"arrays within arrays", rows, "", "[", 1,
-			`line 1, column 2: found "[", expected a row, which is an object in braces`},
+		{"a string", rows, `[{"a":"`, "x", 3, "line 1, column 3: " + unended},
+		{"a key", rows, `[{"`, "x", 3, "line 1, column 2: " + unended},
+		{"a number", rows, `[{"a":`, "1", 3, "line 1, column 3: " + unended},
+		{"arrays within arrays", rows, "", "[", 1, `line 1, column 2: found "[", expected a row, ` +
+			"which is an object in braces, with the names of its columns; " + useRecords},
 		{"objects within objects", rows, "", `{"a":`, 1, `line 1, column 6, field "a": ` +
 			nested},
 	}
