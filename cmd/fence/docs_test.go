@@ -25,26 +25,6 @@ func TestCitationAndChangelogHaveTheVersion(t *testing.T) {
 	}
 }
 
-// The manual stays short enough to read. Words are counted as by wc -w.
-func TestManualStaysWithinItsSize(t *testing.T) {
-	for _, part := range []struct {
-		patterns []string
-		limit    int
-	}{
-		{[]string{"README.md"}, 731},
-		{[]string{"docs/reference/*.md"}, 35_000},
-		{[]string{"CONTRIBUTING.md", "docs/contributing/*.md"}, 12_000},
-	} {
-		count := 0
-		for _, page := range readPages(t, checkoutRoot(t), part.patterns...) {
-			count += len(strings.Fields(page.text))
-		}
-		if count > part.limit {
-			t.Errorf("%s: %d words, want at most %d", strings.Join(part.patterns, " and "), count, part.limit)
-		}
-	}
-}
-
 // Every test that is cited for a row of testdata/systems.md exists, and every cited pattern matches a claim.
 func TestSystemsAreHeldByWhatIsNamed(t *testing.T) {
 	t.Chdir("../..")

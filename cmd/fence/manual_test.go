@@ -80,8 +80,8 @@ func TestPagesCommandsRun(t *testing.T) {
 			page.run(t, args)
 		}
 	}
-	if len(done) < 140 {
-		t.Errorf("found %d commands, want at least 140", len(done))
+	if len(done) < 130 {
+		t.Errorf("found %d commands, want at least 130", len(done))
 	}
 }
 

@@ -117,7 +117,7 @@ func TestMessagesInTheLogChangeNoCounter(t *testing.T) {
 }
 
 func TestEachIncidentOfThePageShowsItsCounter(t *testing.T) {
-	page := string(frame.Must(os.ReadFile("../../docs/reference/leases-with-renewal.md")))
+	page := string(frame.Must(os.ReadFile("../../docs/guide/incident.md")))
 	rows := regexp.MustCompile("`(.*=.*)` \\| `(\\w+)`").FindAllStringSubmatch(page, -1)
 	if len(rows) < 20 {
 		t.Fatalf("found only %d rows", len(rows))
