@@ -36,7 +36,8 @@ func withDifference(f, unfiltered frame.Frame, measure string) (_ frame.Frame, e
 		return f, nil
 	case measure == "aborted":
 		measure = abortsPerTrial
-	case colname.Shares[measure] == "" && !strings.HasSuffix(measure, perWrite.suffix) && !strings.HasSuffix(measure, perMillion.suffix):
+	case colname.Shares[measure] == "" && !strings.HasSuffix(measure, perWrite.suffix) &&
+		!strings.HasSuffix(measure, perMillion.suffix):
 		return f, nil
 	}
 	if f, err = withComputed(WithRates(f, measure), frame.Frame{}, measure); err != nil || !f.Has(measure) {

@@ -223,8 +223,8 @@ func findUnit(counter string) string {
 	return "events"
 }
 
-// CheckWeightedColumn returns an error if a word names a column that only plain trials have, and the columns are those of
-// weighted trials.
+// CheckWeightedColumn returns an error if a word names a column that only plain trials have, and the columns are those
+// of weighted trials.
 func CheckWeightedColumn(columns []string, word string) error {
 	if !slices.Contains(columns, "work_destroyed_basis") {
 		return nil

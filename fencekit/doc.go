@@ -50,14 +50,12 @@
 //	clock                 models clocks that drift and jump
 //	dist                  random streams and distributions of durations
 //	recordings            reads logs of real pauses, outages, delays and clock steps
-//	measure               records the pauses of the local machine
 //
 // Logs and audits:
 //
 //	trace                 the event log type that all packages share
 //	logfile               opens a log in any format that Fence reads
 //	audit                 checks a log for violations and returns verdicts
-//	applog                reads application logs in CSV, logfmt or JSON lines
 //	leaders               reads leader election logs and reports who led when
 //	spans                 reads OpenTelemetry, Jaeger and Zipkin traces
 //	logical               happens-before and logical clocks
@@ -92,7 +90,6 @@
 //	txn                   compares concurrency control schemes
 //	txn/atomicity         crash-safe transactions at one site
 //	txn/commit            atomic commit across sites
-//	txn/locktable         shared and exclusive locks with wait queues
 //	txn/workload          transaction workloads for packages txn and deadlock
 //
 // Tables and statistics:
@@ -101,10 +98,7 @@
 //	frame/arrowio         reads and writes Apache Arrow IPC (Feather)
 //	frame/parquetio       reads and writes Apache Parquet
 //	frame/sqlio           reads and writes SQL databases
-//	frame/frametest       test data and helpers for frame formats
 //	interval              confidence intervals
-//	sweep                 runs trials in parallel with reproducible results
-//	outfile               writes files atomically
 //
 // Notebooks:
 //

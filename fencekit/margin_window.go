@@ -28,8 +28,9 @@ const (
 	noDamageCost = 100 * flawCost
 )
 
-// FindMarginWindow returns the window that shows best what a margin up to the largest does, or nil if no trial sends enough writes.
-func FindMarginWindow(ctx context.Context, e Experiment, largest time.Duration) (best *MarginWindow, err error) {
+// FindMarginWindow returns the window that shows best what a margin up to the largest does, or nil if no trial sends
+// enough writes.
+func (e Experiment) FindMarginWindow(ctx context.Context, largest time.Duration) (best *MarginWindow, err error) {
 	e.Params.Margin = 0
 	// Each worker's Runner would call it, all at once. Its warnings are about rates, which a window does not have.
 	e.OnHorizon = func(HorizonCheck) {}
@@ -43,7 +44,8 @@ func FindMarginWindow(ctx context.Context, e Experiment, largest time.Duration) 
 			return findWindowIn(seed, sent, e.Params.Lease, largest)
 		}
 	}
-	_, err = sweep.Each(ctx, e.Trials, sweep.Options{Workers: e.Workers}, newWorker, func(_ int, w *MarginWindow) error {
+	options := sweep.Options{Workers: e.Workers}
+	_, err = sweep.Each(ctx, e.Trials, options, newWorker, func(_ int, w *MarginWindow) error {
 		if w != nil && (best == nil || w.cost < best.cost) {
 			best = w
 		}
@@ -56,7 +58,8 @@ func findWindowIn(seed uint64, sent []lease.Write, length, largest time.Duration
 	for i := 0; i+windowWrites <= len(sent); i++ {
 		writes := sent[i : i+windowWrites]
 		from, to := writes[0].Arrive, writes[windowWrites-1].Arrive
-		alone := (i == 0 || sent[i-1].Arrive < from) && (i+windowWrites == len(sent) || sent[i+windowWrites].Arrive > to)
+		alone := (i == 0 || sent[i-1].Arrive < from) &&
+			(i+windowWrites == len(sent) || sent[i+windowWrites].Arrive > to)
 		if !alone || slices.ContainsFunc(writes, func(w lease.Write) bool { return !w.Counted }) {
 			continue
 		}
@@ -67,17 +70,12 @@ func findWindowIn(seed uint64, sent []lease.Write, length, largest time.Duration
 	return best
 }
 
-// Overwrites reports whether a late write lands on the value of another client's newer grant.
-func Overwrites(late, newer *lease.Write) bool {
-	return !late.Live && newer.Grant > late.Grant && newer.Client != late.Client
-}
-
-// scoreWindow scores writes for the slider. In the best case all clocks are right, one write is late and destroys the one
-// before it, and a growing margin aborts two good writes before it stops the late one, at well separated values.
+// scoreWindow scores writes for the slider. In the best case all clocks are right, one write is late and destroys the
+// one before it, and a growing margin aborts two good writes before it stops the late one, at well separated values.
 func scoreWindow(writes []lease.Write, length, largest time.Duration) (cost float64) {
 	share := func(d time.Duration) float64 { return float64(d) / float64(length) }
 	late := slices.IndexFunc(writes, func(w lease.Write) bool { return !w.Live })
-	if late < 1 || !Overwrites(&writes[late], &writes[late-1]) {
+	if late < 1 || !writes[late].Overwrites(&writes[late-1]) {
 		return noDamageCost
 	}
 	bad, victim := writes[late], writes[late-1]

@@ -9,7 +9,7 @@ func TestFindDoesNotCallOnHorizonFromItsWorkers(t *testing.T) {
 	e := New()
 	e.Trials, e.Workers = 200, 4
 	e.OnHorizon = func(HorizonCheck) { t.Error("Find called OnHorizon") }
-	if w, err := FindMarginWindow(t.Context(), e, 2*time.Second); err != nil || w == nil || !w.HasDamage() {
+	if w, err := e.FindMarginWindow(t.Context(), 2*time.Second); err != nil || w == nil || !w.HasDamage() {
 		t.Errorf("got the window %v and the error %v, want one with damage", w, err)
 	}
 }

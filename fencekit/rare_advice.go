@@ -92,8 +92,8 @@ func canBeOvertaken(p *lease.Params) bool {
 
 // rowsWithoutDamage counts the rows in which work could have been destroyed, but was not.
 func rowsWithoutDamage(f frame.Frame, possible func(row int, k lease.Counter) bool) (rows int) {
-	measures := sliceutil.Where([]string{"work_destroyed", "work_destroyed_per_trial", "work_destroyed" + perWrite.suffix,
-		"work_destroyed" + perYear.suffix, "work_destroyed_per_hour"}, f.Has)
+	measures := sliceutil.Where([]string{"work_destroyed", "work_destroyed_per_trial", "work_destroyed_per_write",
+		"work_destroyed_per_year", "work_destroyed_per_hour"}, f.Has)
 	if measures == nil {
 		return 0
 	}

@@ -9,8 +9,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
-	"fence/fencekit/trace"
-	"fence/internal/input/jsonobject"
 	"fence/internal/ratetext"
 )
 
@@ -38,8 +36,9 @@ var rareEvents = append(slices.Clone(rareDamage),
 	rareEvent{lease.MarginsCancelled, "a wrong clock cancels the margin"},
 	rareEvent{lease.BothHeld, "two clients believe that they hold the lock"})
 
-// MeasureRare returns the rates of an experiment with rare sampling and one posture, from an automatic number of trials.
-func MeasureRare(ctx context.Context, e Experiment) (frame.Frame, error) {
+// MeasureRare returns the rates of an experiment with rare sampling and one posture, from an automatic number of
+// trials.
+func (e Experiment) MeasureRare(ctx context.Context) (frame.Frame, error) {
 	e.Trials = 0
 	return GridWith(ctx, e, GridOptions{})
 }
@@ -77,7 +76,7 @@ type RareRun struct {
 }
 
 // RunRare runs one seed of an experiment under its first posture.
-func RunRare(e Experiment, seed uint64) (RareRun, error) {
+func (e Experiment) RunRare(seed uint64) (RareRun, error) {
 	s, err := e.Schedule(seed)
 	if err != nil {
 		return RareRun{}, err
@@ -150,14 +149,6 @@ func (r *RareRun) Describe(ctx context.Context, e Experiment, rates frame.Frame)
 	return full, what + summary + caveat, nil
 }
 
-// Annotate stores the result of [RareRun.Describe] in the header of the run's log, where package plots reads it. It does
-// nothing if about is empty.
-func Annotate(log *trace.Log, about string) {
-	if about != "" {
-		log.Header.Extra = jsonobject.WithText(log.Header.Extra, "about", about)
-	}
-}
-
 // chosenFor returns the worst event for which the first row of rates names the run as its example. If there is none,
 // it returns the run's worst event and false.
 func (r *RareRun) chosenFor(rates frame.Frame) (_ rareEvent, chosen bool) {
@@ -185,8 +176,8 @@ func (r *RareRun) trialsToChoose(first uint64) int {
 // ampleHits is twice the number of effective hits from which a rate is firm.
 const ampleHits = 60
 
-// IsTypicalExample reports whether [RareRun.Describe], for an experiment with the default seed, can be expected to call the
-// example of a counter in one row typical. The trials of f begin at the seed first. It runs no trials, and returns
+// IsTypicalExample reports whether [RareRun.Describe], for an experiment with the default seed, can be expected to call
+// the example of a counter in one row typical. The trials of f begin at the seed first. It runs no trials, and returns
 // false if in doubt.
 func IsTypicalExample(f frame.Frame, k lease.Counter, row int, first uint64) bool {
 	rate := ReadRareRate(f, k, row)
@@ -200,8 +191,9 @@ func IsTypicalExample(f frame.Frame, k lease.Counter, row int, first uint64) boo
 	return share == 1 || share < 1 && share*hits >= ampleHits
 }
 
-// describeRarity says how often the event of a run happens. A run is typical only if it was chosen as the example of a firm
-// rate: most other runs with the event have tiny weights, and show unlikely ways for it to happen.
+// describeRarity returns sentences on how often the event of a run happens. A run is typical only if it was chosen as
+// the example of a firm rate: most other runs with the event have tiny weights, and show unlikely ways for it to
+// happen.
 func describeRarity(r RareRate, chosen bool) string {
 	switch {
 	case !(r.PerWrite.High > 0):

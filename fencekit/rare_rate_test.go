@@ -25,7 +25,8 @@ func TestOnlyTheExampleOfAFirmRateIsTypical(t *testing.T) {
 	if got := describeRarity(firm, true); got != typical {
 		t.Errorf("got %q, want %q", got, typical)
 	}
-	for _, got := range []string{describeRarity(firm, false), describeRarity(rough, true), describeRarity(RareRate{}, true)} {
+	for _, got := range []string{describeRarity(firm, false), describeRarity(rough, true),
+		describeRarity(RareRate{}, true)} {
 		if strings.Contains(got, "typical example") {
 			t.Errorf("got %q", got)
 		}

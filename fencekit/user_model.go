@@ -43,7 +43,7 @@ type UserJob struct {
 	Simulate func(seed uint64) *lease.Timeline
 }
 
-// A UserJudge runs a seed. It stores one result for each posture and margin, ordered by posture: one element of counts, and
-// one element of metrics for each of [UserModel.Metrics]. A metric is NaN if the trial has no value. A Judge reports an
-// error by panicking.
+// A UserJudge runs a seed. It stores one result for each posture and margin, ordered by posture: one element of counts,
+// and one element of metrics for each of [UserModel.Metrics]. A metric is NaN if the trial has no value. A Judge
+// reports an error by panicking.
 type UserJudge func(seed uint64, counts []lease.Counts, metrics []float64)

@@ -13,7 +13,6 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/leaders"
 	"fence/fencekit/trace"
-	"fence/internal/digest"
 	"fence/internal/display"
 	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
@@ -128,7 +127,7 @@ const oneCluster = "Fence assumed that the hosts belong to one cluster. If they 
 // withoutLeastLimit removes the limit that matters least: the number of lines that were used, then the reminder of
 // clusters, and then the last one.
 func withoutLeastLimit(limits document.Lines) document.Lines {
-	for _, words := range []string{digest.OthersSkipped, oneCluster} {
+	for _, words := range []string{audit.OthersSkipped, oneCluster} {
 		if i := slices.IndexFunc(limits, func(limit string) bool { return strings.Contains(limit, words) }); i >= 0 {
 			return slices.Delete(limits, i, i+1)
 		}

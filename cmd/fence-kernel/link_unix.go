@@ -25,9 +25,9 @@ import (
 	"fence/internal/outfile"
 )
 
-// unlinked are the packages of Fence whose names the runner lacks. The first three take minutes to compile, and the
-// fourth imports package testing. The functions of audit give other answers in a program that has all families.
-var unlinked = []string{"arrowio", "parquetio", "sqlio", "frametest", "audit"}
+// unlinked are the packages of Fence whose names the runner lacks. The first three take minutes to compile. The
+// functions of audit give other answers in a program that has all families.
+var unlinked = []string{"arrowio", "parquetio", "sqlio", "audit"}
 
 // linkedPackages returns the packages whose names the runner has, given those that cells import automatically.
 func linkedPackages(importable []string) []string {

@@ -27,6 +27,22 @@ func TestRunWritesTheFileAndLeavesNothingBeside(t *testing.T) {
 	}
 }
 
+func TestAnExperimentReadsTheFile(t *testing.T) {
+	name := filepath.Join(t.TempDir(), "p.csv")
+	if _, err := run(t.Context(), []string{"-for", "20ms", "-threshold", "1ns", "-o", name}, io.Discard); err != nil {
+		t.Fatal(err)
+	}
+	text, err := os.ReadFile(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, rows, _ := strings.Cut(string(text), "pause_ms,start_ms\n")
+	r, err := dist.ReadRecording(strings.NewReader(string(text)), "p.csv", "")
+	if err != nil || len(r.Durations) != strings.Count(rows, "\n") || r.Recorded == 0 {
+		t.Errorf("got %v, %v from\n%s", r, err, text)
+	}
+}
+
 func TestRunRefusesBadInput(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for arg, want := range map[string]string{

@@ -2,7 +2,6 @@ package audit
 
 import (
 	"fence/fencekit/trace"
-	"fence/internal/digest"
 )
 
 // What [Lease] takes for granted.
@@ -19,9 +18,9 @@ const (
 )
 
 var leaseAssumed = []string{
-	noEnd:        digest.NoLeaseEnd,
-	noLock:       digest.NoLockName,
-	noObject:     digest.NoObjectName,
+	noEnd:        NoLeaseEnd,
+	noLock:       NoLockName,
+	noObject:     NoObjectName,
 	noCounter:    "a failover with no counter field lost no grant",
 	tokenIsName:  "a non-integer token is only a name, in events other than grants, writes and reads",
 	noBegin:      "an end has no matching begin (client, lock and token): it is ignored",

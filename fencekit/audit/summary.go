@@ -10,7 +10,6 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
-	"fence/internal/digest"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/internal/timetext"
@@ -69,7 +68,7 @@ func (s *Story) summarise() {
 		}
 	}
 	if s.Report.Unless != "" {
-		doubt(digest.ResultChanges, s.Report.Unless)
+		doubt(ResultChanges, s.Report.Unless)
 	}
 	if h.total == 0 && h.tightest != none {
 		say("At every write and renewal, the lease had at least %s left. That minimum was reached at %s (%s).",

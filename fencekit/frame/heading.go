@@ -54,8 +54,8 @@ var countUnits = []string{"writes", "moments", "releases", "trials", "a year", "
 
 func isSeparator(r rune) bool { return strings.ContainsRune(" ()[]", r) }
 
-// ChosenHeading returns the heading of a column in the unit that its author has chosen: the one that the label names, or else
-// the one in which the user's own durations are written. It reports false if there is none.
+// ChosenHeading returns the heading of a column in the unit that its author has chosen: the one that the label names,
+// or else the one in which the user's own durations are written. It reports false if there is none.
 func (c Column) ChosenHeading() (Heading, bool) {
 	h := c.Heading()
 	if _, unit, per := colname.CutLabel(c.Label(), c.Unit()); per != 0 && c.Kind() != String {

@@ -96,7 +96,8 @@ func (c Column) FormatUnixTimes() (stamps Column, ok bool) {
 	for row := range texts {
 		s, unit := timestamp.Unix(c.Text(row))
 		missing[row] = c.Missing(row)
-		if !missing[row] && (unit == 0 || c.TimeUnit() != 0 && c.TimeUnit() != unit || !isNamed && unit != time.Millisecond) {
+		isOther := c.TimeUnit() != 0 && c.TimeUnit() != unit
+		if !missing[row] && (unit == 0 || isOther || !isNamed && unit != time.Millisecond) {
 			return c, false
 		}
 		texts[row] = s.Wall.Format(time.RFC3339Nano)

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
-	"fence/internal/digest"
 	"fence/internal/input/timestamp"
 	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
@@ -101,7 +101,7 @@ func (r *Reader) log() (*trace.Log, error) {
 	}
 	l.Header.Extra, _ = jsonio.Marshal(extra{a})
 	if matched < r.lines {
-		r.remark("%s of %s are about leases"+digest.OthersSkipped,
+		r.remark("%s of %s are about leases"+audit.OthersSkipped,
 			frame.Grouped(int64(matched)), frame.Counted(r.lines, "line"))
 	}
 	l.Header.Remarks = r.remarks

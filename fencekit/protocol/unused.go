@@ -7,7 +7,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
@@ -17,7 +16,8 @@ import (
 // It needs no result, so it also serves a sweep that is cached. It simulates runs only if the family asks for their
 // logs, and stops as soon as every knob is known to be used.
 //
-// If such a knob asks for a fault, CheckKnobs returns an error instead: the rows would seem to have survived that fault.
+// If such a knob asks for a fault, CheckKnobs returns an error instead: the rows would seem to have survived that
+// fault.
 //
 // It returns nothing if the options are invalid or ctx is done, since Costs reports both.
 func (f *Family) CheckKnobs(ctx context.Context, o CostOptions) (unused []string, err error) {
@@ -100,7 +100,7 @@ func (s *knobCheck) addRow(ctx context.Context, algorithm string, setting Settin
 		return err
 	}
 	declared := s.f.AllKnobs()
-	for knob := range s.reasons {
+	for _, knob := range slices.Sorted(maps.Keys(s.reasons)) {
 		value, exists := evaluated.Knobs[knob]
 		isDefault := func(k Knob) bool { return k.Name == knob && k.Default == value }
 		if exists && value != a.Preset[knob] && !slices.ContainsFunc(declared, isDefault) {
@@ -112,16 +112,17 @@ func (s *knobCheck) addRow(ctx context.Context, algorithm string, setting Settin
 	}
 	for i := range max(s.runs, 1) {
 		setting.Seed = s.seed + uint64(i)
+		var log *trace.Log
 		simulated := false
-		log := sync.OnceValue(func() *trace.Log {
-			simulated = true
-			result, err := s.f.Run(ctx, algorithm, setting)
-			if err != nil {
-				return nil
+		s.addRun(evaluated, func() *trace.Log {
+			if !simulated {
+				if result, err := s.f.Run(ctx, algorithm, setting); err == nil {
+					log = result.Log
+				}
+				simulated = true
 			}
-			return result.Log
+			return log
 		})
-		s.addRun(evaluated, log)
 		if !simulated { // the other seeds would give the same answers
 			break
 		}
@@ -155,8 +156,8 @@ func (f *Family) isFollowed(algorithm string, given, evaluated Setting, knob str
 	given.Knobs = maps.Clone(given.Knobs)
 	delete(given.Knobs, knob)
 	_, without, err := f.evaluateKnobs(algorithm, given)
-	for name, value := range evaluated.Knobs {
-		if err != nil || without.Knobs[name] != value && !isOverridden(evaluated, name) {
+	for _, name := range slices.Sorted(maps.Keys(evaluated.Knobs)) {
+		if err != nil || without.Knobs[name] != evaluated.Knobs[name] && !isOverridden(evaluated, name) {
 			return true
 		}
 	}

@@ -40,7 +40,8 @@ func TestAPanicNamesItsRowAndLine(t *testing.T) {
 func TestAPanicInFenceIsNotBlamedOnTheUser(t *testing.T) {
 	for _, m := range []Model{With(mine), With(mine, noFaults), With(mine, destroyed)} {
 		for _, early := range []bool{false, true} {
-			job := fencekit.UserJob{Params: lease.Default(), Postures: m.postures()[:1], Margins: [][]time.Duration{{0}}}
+			job := fencekit.UserJob{Params: lease.Default(), Postures: m.postures()[:1],
+				Margins: [][]time.Duration{{0}}}
 			job.Params.EarlyRelease = early
 			func() {
 				defer func() {

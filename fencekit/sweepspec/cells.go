@@ -32,7 +32,8 @@ func Value(c frame.Column, text string) (float64, error) {
 func parse(c frame.Column, text string) (frame.Column, error) {
 	value, err := c.Parse(text)
 	if c.TimeUnit() != 0 && (err != nil || !c.TakesPlainNumbers() && !duration.Valid(text)) {
-		err = fmt.Errorf(`%s = %s: must be a duration with its unit, such as "2s" or "250ms"`, colname.Bare(c.Name), text)
+		err = fmt.Errorf(`%s = %s: must be a duration with its unit, such as "2s" or "250ms"`, colname.Bare(c.Name),
+			text)
 	}
 	return value, err
 }
@@ -172,7 +173,8 @@ func noColumn(columns []string, word string) error {
 		if strings.HasSuffix(name, "_low") || strings.HasSuffix(name, "_high") {
 			continue
 		}
-		if !slices.Contains(columns, colname.Bare(name)) { // both_held_ms needs its unit, because both_held is a column too
+		// both_held_ms needs its unit, because both_held is a column too
+		if !slices.Contains(columns, colname.Bare(name)) {
 			name = colname.Bare(name)
 		}
 		choices = append(choices, name)

@@ -24,8 +24,8 @@ func RecordExperiment(e *fencekit.Experiment, rows frame.Frame) Record {
 	return s.leaseRecord(e, rows)
 }
 
-// RecordGrid returns the record of a grid, whose result is rows. Unlike the columns, the combinations also show the values
-// that follow from a varied one, such as the pause rate of a recording.
+// RecordGrid returns the record of a grid, whose result is rows. Unlike the columns, the combinations also show the
+// values that follow from a varied one, such as the pause rate of a recording.
 func RecordGrid(combinations []fencekit.Experiment, rows frame.Frame) Record {
 	s, seen := newValueSet(), map[[2]string]bool{}
 	parameters := fencekit.Parameters()

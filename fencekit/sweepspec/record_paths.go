@@ -26,8 +26,8 @@ func HideFolders(args []string) []string {
 	})
 }
 
-// HideFoldersInRows is like [HideFolders] for the parameter columns and the notes of a frame. Call it only for output: a table in
-// memory needs whole paths to select, combine and repeat its rows.
+// HideFoldersInRows is like [HideFolders] for the parameter columns and the notes of a frame. Call it only for output:
+// a table in memory needs whole paths to select, combine and repeat its rows.
 func HideFoldersInRows(f frame.Frame) frame.Frame {
 	var labels []string
 	isLabel := func(c frame.Column) bool { return c.Kind() == frame.String && c.Role().Kind == frame.RoleParameter }

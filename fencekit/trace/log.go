@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"fence/internal/input/duration"
+	"fence/internal/input/jsonobject"
 	"fence/internal/input/textfile"
 	"fence/internal/jsonio"
 )
@@ -394,4 +395,12 @@ func isDigits(s string) bool {
 func shown(name string) string {
 	quoted := strconv.Quote(textfile.Clip(name))
 	return quoted[1 : len(quoted)-1]
+}
+
+// SetAbout stores sentences on the run in the header, where figures find them for their captions. It does nothing if
+// about is empty.
+func (l *Log) SetAbout(about string) {
+	if about != "" {
+		l.Header.Extra = jsonobject.WithText(l.Header.Extra, "about", about)
+	}
 }

@@ -31,7 +31,7 @@ var readNoInputs = []string{
 	"cmd/shell/internal/memlimit", // the kernel's files
 	// Jupyter's and the notebooks' files.
 	"cmd/fence/internal/lab", "cmd/fence-kernel/...", "internal/notebook/cellserver", "fencekit/nb",
-	"backend", "drill", "servers", "worker", // module live: its own stores, servers and processes
+	"backend", "internal/drill", "internal/servers", "worker", // module live: its own stores, servers and processes
 	// These are not part of any command.
 	"cmd/fence/internal/clitest", "internal/lint/released", "scripts/...", "test/bench/...", "test/interop/...",
 	"internal/golden", "internal/testenv FilesWith",

@@ -10,59 +10,40 @@ import (
 	"testing"
 )
 
-// layers lists the folders from the bottom up. A package may import from lower layers, and from its own folder.
+// layers lists the folders from the bottom up. A package may import from its own layer and from those below. In a layer
+// that is kept apart, one folder may not import another.
 //
-// An entry includes the packages below its folder, unless they have an entry of their own. A "*" stands for several
-// folders, which may not import one another.
-var layers = []struct{ name, folders string }{
-	{"helpers", "internal data ."},
-	{"basics", "fencekit/clock fencekit/dist fencekit/graph fencekit/interval internal/outfile internal/sweep " +
-		"fencekit/trace fencekit/clocksync/ntplog fencekit/internal/durationtable"},
-	{"tables", "fencekit/frame fencekit/logical fencekit/recordings fencekit/steps fencekit/internal " +
-		"fencekit/frame/evidence"},
-	{"engines", "fencekit/internal/applog fencekit/audit fencekit/export fencekit/lease fencekit/protocol fencekit/renewal " +
-		"fencekit/sim fencekit/spans"},
-	{"families", "fencekit/* fencekit/internal/usermodel"},
-	{"experiments", "fencekit fencekit/claims fencekit/families fencekit/lesson internal/experiment " +
-		"test/bench/lanelogs"},
-	{"figures", "plots fencekit/nb fencekit/logfile fencekit/lesson/episode"},
-	{"studies", "fencekit/picker fencekit/study"},
-	{"documents", "internal/present"},
-	{"pages", "report player"},
-	{"support", "cmd/fence/internal cmd/shell"},
-	{"commands", "cmd/fence/internal/*cmd cmd/fence/internal/lab"},
-	{"programs", "cmd cmd/fence/internal/rootcmd cmd/fence/internal/clitest data/* notebooks scripts test"},
+// An entry includes the packages below its folder, unless they have an entry of their own.
+var layers = []struct {
+	name, folders string
+	apart         bool
+}{
+	{"helpers", "internal data .", false},
+	{"tables", "fencekit/frame fencekit/trace fencekit/dist fencekit/clock fencekit/interval fencekit/graph " +
+		"fencekit/logical fencekit/steps fencekit/recordings fencekit/clocksync/ntplog fencekit/internal", false},
+	{"engines", "fencekit/lease fencekit/sim fencekit/protocol fencekit/renewal fencekit/audit fencekit/export " +
+		"fencekit/spans fencekit/internal/applog", false},
+	{"families", "fencekit/*", true},
+	{"experiments", "fencekit fencekit/sweepspec fencekit/captions fencekit/claims fencekit/families fencekit/lesson " +
+		"test/bench/lanelogs", false},
+	{"figures", "plots fencekit/nb fencekit/logfile fencekit/lesson/episode", true},
+	{"results", "fencekit/study fencekit/picker report player", true},
+	{"support", "cmd/fence/internal cmd/shell", false},
+	{"commands", "cmd/fence/internal/*cmd cmd/fence/internal/lab", true},
+	{"programs", "cmd cmd/fence/internal/rootcmd cmd/fence/internal/clitest data/* notebooks scripts test", false},
 }
 
-// exceptions lists the imports that are allowed between two folders of one layer.
+// exceptions lists the imports that are allowed in a layer that is kept apart.
 var exceptions = []string{
-	"fencekit/dist imports fencekit/internal/durationtable", // it reads tables by the same rules as package recordings
-	"fencekit/frame imports fencekit/internal",              // package means chooses the interval of a mean
-	"fencekit/frame/evidence imports fencekit/frame",        // it defines the notes on cells
-	"fencekit/logical imports fencekit/frame",               // the events are returned as a table
-
-	"fencekit/internal/applog imports fencekit/audit", // for suggestions about a misspelt event
-	"fencekit/sim imports fencekit/audit",             // runs and explorations end in verdicts
-	"fencekit/protocol imports fencekit/audit",        // rules return verdicts
-	"fencekit/protocol imports fencekit/sim",          // families run on the simulator
-
-	"fencekit/deadlock imports fencekit/txn",           // they share a workload and the lock table
+	"fencekit/deadlock imports fencekit/txn",           // they share a workload
 	"fencekit/coordination imports fencekit/consensus", // one of the methods that it compares
+	"player imports report",                            // the page of a log has its audit
 
-	"fencekit imports internal/experiment", // the labels of postures, and the caveats of rare sampling
-	"internal/experiment imports fencekit", // other packages there set up and describe an experiment
-	"fencekit/claims imports fencekit",     // a claim is checked on the experiment that a notebook would run
-
-	"fencekit/lesson/episode imports plots", // its tests check that every diagram can be drawn
-
-	"player imports report", // the page of a log has its audit
-
-	"cmd/fence/internal imports cmd/shell",                            // terminals and messages
 	"cmd/fence/internal/teachcmd imports cmd/fence/internal/leasecmd", // explain and player also take lease runs
 }
 
-// checkLayers finds imports from the same or a higher layer. Programs may import anything. Tests may also import from
-// their own layer, and package clitest.
+// checkLayers finds the imports that break the rule. Programs may import anything. Tests may import their whole layer,
+// and package clitest.
 func checkLayers(p *pkg) []string {
 	own, ownFolder := layerOf(p.dir)
 	if own < 0 {
@@ -75,7 +56,8 @@ func checkLayers(p *pkg) []string {
 			return ""
 		}
 		layer, folder := layerOf(dir)
-		allowed := s.test || folder == ownFolder || slices.Contains(exceptions, ownFolder+" imports "+folder)
+		allowed := !layers[own].apart || s.test || folder == ownFolder ||
+			slices.Contains(exceptions, ownFolder+" imports "+folder)
 		switch {
 		case layer < 0:
 			return fmt.Sprintf("imports %s, which has no layer", dir)

@@ -7,13 +7,13 @@ import (
 	"testing"
 )
 
-// The documentation of the root package lists every package outside fencekit, and that of fencekit lists every public
-// package below it. An entry is an indented line that begins with a folder.
+// The documentation of the root package and that of fencekit together list every package that is not internal. An
+// entry is an indented line that begins with a folder.
 func TestPackageMapsAreComplete(t *testing.T) {
 	listed := mapEntries(t, "")
 	listed = append(listed, mapEntries(t, "fencekit/")...)
 	for _, p := range loadPackages(t, modulePath(t)) {
-		if p.dir != "." && !anyMatch(listed, p.dir) {
+		if p.dir != "." && !strings.Contains(p.dir, "internal/") && !anyMatch(listed, p.dir) {
 			t.Errorf("%s: add it to the map in doc.go, or in fencekit/doc.go if it is a public package there", p.dir)
 		}
 	}

@@ -68,22 +68,23 @@ var mutants = []mutant{
 	{name: "downwards", dir: "fencekit/lease", code: `import _ "MODULE/fencekit/dist"`},
 	{name: "from the top", dir: "cmd/fence", code: `import _ "MODULE/fencekit/claims"`},
 	{name: "upwards", dir: "fencekit/dist", code: `import _ "MODULE/fencekit/lease"`,
-		want: "(basics) imports fencekit/lease (engines)"},
-	{name: "sideways", dir: "fencekit/audit", code: `import _ "MODULE/fencekit/lease"`,
-		want: "(engines) imports fencekit/lease (engines)"},
-	{name: "sideways in a test", dir: "fencekit/audit", test: "import _ \"MODULE/fencekit/lease\"\n\n" + properExample},
+		want: "(tables) imports fencekit/lease (engines)"},
+	{name: "sideways", dir: "fencekit/audit", code: `import _ "MODULE/fencekit/lease"`},
+	{name: "kept apart", dir: "fencekit/nb", code: `import _ "MODULE/plots"`,
+		want: "(figures) imports plots (figures)"},
+	{name: "kept apart in a test", dir: "fencekit/nb", test: "import _ \"MODULE/plots\"\n\n" + properExample},
 	{name: "upwards in a test", dir: "fencekit/lease", test: "import _ \"MODULE/fencekit\"\n\n" + properExample,
 		want: "(engines) imports fencekit (experiments)"},
 	{name: "to the command", dir: "plots", code: `import _ "MODULE/cmd/fence"`,
 		want: "(figures) imports cmd/fence (programs)"},
-	{name: "a named one", dir: "fencekit/claims", code: `import _ "MODULE/fencekit"`},
-	{name: "a named one backwards", dir: "fencekit", code: `import _ "MODULE/fencekit/claims"`,
-		want: "(experiments) imports fencekit/claims (experiments)"},
+	{name: "an exception", dir: "player", code: `import _ "MODULE/report"`},
+	{name: "an exception backwards", dir: "report", code: `import _ "MODULE/player"`,
+		want: "(results) imports player (results)"},
 	{name: "within a group", dir: "internal/input/table", code: `import _ "MODULE/internal/input/textfile"`},
 	{name: "the library in a helper", dir: "internal/usererr", code: `import _ "MODULE/fencekit/trace"`,
-		want: "(helpers) imports fencekit/trace (basics)"},
+		want: "(helpers) imports fencekit/trace (tables)"},
 	{name: "documents in the library", dir: "fencekit/study", code: `import _ "MODULE/report/views"`,
-		want: "(studies) imports report/views (documents)"},
+		want: "(results) imports report/views (results)"},
 	{name: "between families", dir: "fencekit/mutex", code: `import _ "MODULE/fencekit/election"`,
 		want: "(families) imports fencekit/election (families)"},
 	{name: "between subjects", dir: "cmd/fence/internal/logcmd",
@@ -278,8 +279,8 @@ func TestLayerTableIsConsistent(t *testing.T) {
 		}
 	}
 	for _, dir := range engine {
-		if layer, _ := layerOf(dir); layer > 4 {
-			t.Errorf("%s: got layer %d, want the engine in layers 0 to 4", dir, layer)
+		if layer, _ := layerOf(dir); layer > 3 {
+			t.Errorf("%s: got layer %d, want the engine in layers 0 to 3", dir, layer)
 		}
 	}
 }

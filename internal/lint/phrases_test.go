@@ -17,7 +17,7 @@ var mayReadPhrases = []string{
 	"cmd/fence-kernel/", "cmd/fence/internal/lab/", "fencekit/internal/applog/", "fencekit/clocksync/ntplog/",
 	"fencekit/export/shiviz_read.go", "fencekit/recordings/", "internal/input/", "scripts/",
 	"fencekit/leaders/guesses.go",
-	"servers/", // in the module live
+	"internal/servers/", // in the module live
 	// The keys, steps, answers and cells that users write.
 	"fencekit/election/teaching.go", "fencekit/leaders/programs.go", "fencekit/lesson/expect.go",
 	"fencekit/nb/save.go", "fencekit/lesson/expect_parts.go",

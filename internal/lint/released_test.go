@@ -14,7 +14,10 @@ var update = flag.Bool("update", false, "add new names to the released list")
 
 // isPublic reports whether users may import the package in a folder and rely on its exported names.
 func isPublic(dir string) bool {
-	private := []string{".", "cmd/...", "data/record", "notebooks/...", "scripts/...", "test/..."}
+	private := []string{".", "cmd/...", "data/record", "notebooks/...", "scripts/...", "test/...",
+		// doc.go lists these as shared parts.
+		"fencekit/sweepspec", "fencekit/captions", "fencekit/frame/evidence", "fencekit/frame/papertable",
+		"fencekit/lesson/episode", "report/document", "report/views", "report/screens", "report/leasereport"}
 	return !anyMatch(private, dir) && !slices.Contains(strings.Split(dir, "/"), "internal")
 }
 

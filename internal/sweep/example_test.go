@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 
-	"fence/fencekit/interval"
 	"fence/internal/sweep"
 )
 
@@ -43,10 +42,11 @@ func ExampleRun() {
 		return
 	}
 	fmt.Println(done, "trials")
-	fmt.Println(interval.Mean(s.hits, s.squares, done, 0.95))
+	mean := s.hits / float64(done)
+	fmt.Printf("mean %.3f, variance %.2f\n", mean, s.squares/float64(done)-mean*mean)
 	// Output:
 	// 20000 trials
-	// 7.864 [7.846, 7.882] of 20000 trials, mean over trials, 95 %
+	// mean 7.864, variance 1.68
 }
 
 func ExampleRun_cancelled() {

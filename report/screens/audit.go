@@ -10,7 +10,6 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
-	"fence/internal/digest"
 	"fence/internal/display"
 	"fence/internal/sliceutil"
 	"fence/internal/timetext"
@@ -140,7 +139,7 @@ func unlessSentences(s *audit.Story) []string {
 	if s.Report.Unless == "" {
 		return nil
 	}
-	return []string{fmt.Sprintf(digest.ResultChanges, s.Report.Unless)}
+	return []string{fmt.Sprintf(audit.ResultChanges, s.Report.Unless)}
 }
 
 // auditLimits returns the verdicts, and the doubts that could change them. Each list has up to limit entries.
@@ -161,7 +160,7 @@ func auditLimits(s *audit.Story, limit int) document.Prose {
 	}
 	always := len(assumed)
 	for _, remark := range remarks {
-		if brief := digest.Assumption(remark); brief != "" {
+		if brief := audit.ShortenAssumption(remark); brief != "" {
 			assumed = append(assumed, brief)
 		}
 	}
@@ -183,8 +182,8 @@ func isAssumedExpiry(e trace.Event) bool {
 func unnamedAssumptions(l *trace.Log, remarks []string) (assumed, others []string) {
 	var clauses []string
 	for _, x := range []struct{ remark, field, clause string }{
-		{digest.NoLockName, "lock", "one lock"},
-		{digest.NoObjectName, "obj", "one object"},
+		{audit.NoLockName, "lock", "one lock"},
+		{audit.NoObjectName, "obj", "one object"},
 	} {
 		hasName := func(e trace.Event) bool { return e.First(x.field) != "" }
 		if i := slices.Index(remarks, x.remark); i >= 0 && !slices.ContainsFunc(l.Events, hasName) {

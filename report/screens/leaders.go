@@ -12,7 +12,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/leaders"
 	"fence/fencekit/trace"
-	"fence/internal/digest"
 	"fence/internal/display"
 	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
@@ -69,7 +68,7 @@ func electionSize(s *leaders.Story) string {
 	}
 	size = strings.TrimRight(size+strings.TrimSpace(s.Day(0)+" "+s.Zone), ",; ")
 	for _, remark := range s.Audit.Log().Header.Remarks {
-		if count, ok := strings.CutSuffix(remark, digest.OthersSkipped); ok {
+		if count, ok := strings.CutSuffix(remark, audit.OthersSkipped); ok {
 			size += "; " + count
 		}
 	}
@@ -105,7 +104,7 @@ func electionLimits(s *leaders.Story, limit int) document.Prose {
 		assumed = append(assumed, clocksAgree)
 	}
 	assumed = sliceutil.Distinct(append(assumed, summary.Assumed...))
-	isShown := func(remark string) bool { return !strings.HasSuffix(remark, digest.OthersSkipped) }
+	isShown := func(remark string) bool { return !strings.HasSuffix(remark, audit.OthersSkipped) }
 	remarks := sliceutil.Where(header.Remarks, isShown)
 	return slices.Concat(limits, clauseLines("Assumed:", assumed, len(assumed)),
 		clauseLines("Note:", slices.Concat(summary.Notes, remarks), limit))

@@ -47,7 +47,9 @@ func (t table) rareRates(answer views.RareAnswer, axes []string) []document.Bloc
 		if n == 0 {
 			listing.Columns = append(listing.Columns, document.Column{Head: "95 %", Optional: true})
 		}
-		rates := sliceutil.Map(t.Having(), func(i int) fencekit.RareRate { return fencekit.ReadRareRate(t.Frame, k, i) })
+		rates := sliceutil.Map(t.Having(), func(i int) fencekit.RareRate {
+			return fencekit.ReadRareRate(t.Frame, k, i)
+		})
 		write := ratetext.Number
 		isTiny := func(r fencekit.RareRate) bool { return r.PerYear.High > 0 && r.PerYear.High < 0.001 }
 		if slices.ContainsFunc(rates, isTiny) {

@@ -8,7 +8,6 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/mutex"
-	"fence/internal/digest"
 	"fence/internal/display"
 	"fence/internal/input/table"
 	"fence/internal/input/textfile"
@@ -27,7 +26,7 @@ func AuditAnswer(s *audit.Story) (answer, detail string) {
 	case len(s.Cases) > 0:
 		return summary.Answer, summary.Detail
 	case s.Report.Unless != "":
-		return "This log cannot show whether a rule was violated.", fmt.Sprintf(digest.ResultChanges, s.Report.Unless)
+		return "This log cannot show whether a rule was violated.", fmt.Sprintf(audit.ResultChanges, s.Report.Unless)
 	case held == len(verdicts) || s.Report.Violated():
 		return VerdictAnswer("In this log", "rule", verdicts), ""
 	case verdicts[0].Outcome == audit.Unknown:

@@ -61,7 +61,7 @@ func Attempt(s *lease.Schedule, p lease.Posture, client, attempt int32, about st
 	if err != nil {
 		return nil, err
 	}
-	fencekit.Annotate(runs[0], about)
+	runs[0].SetAbout(about)
 	hold := lease.HoldID(client, attempt)
 	grant, arrivals, isLate := writesOf(s, p, client, attempt, runs[0])
 	if grant == nil {

@@ -69,7 +69,8 @@ func StepEnds(f frame.Frame, column string) string {
 // RunningTotal is the column whose value belongs to the end of its time step, and not to all of it.
 const RunningTotal = "applied_total"
 
-// MissingReasons returns, for each row in which a column is missing, a few words that say why. It returns "" for the others.
+// MissingReasons returns, for each row in which a column is missing, a few words that say why. It returns "" for the
+// others.
 func MissingReasons(f frame.Frame, column string) []string {
 	reasons := make([]string, f.Rows())
 	c, err := f.Column(column)

@@ -56,8 +56,8 @@ func Omissions(f frame.Frame, column string) []Omission {
 	return omissions
 }
 
-// OmissionColumns returns the other columns from which this package learns that a column leaves out repetitions, or nil if it
-// leaves out none. Keep them with the column.
+// OmissionColumns returns the other columns from which this package learns that a column leaves out repetitions, or nil
+// if it leaves out none. Keep them with the column.
 func OmissionColumns(f frame.Frame, column string) (names []string) {
 	omissions, sources := omissionsOf(f, column)
 	if slices.ContainsFunc(omissions, func(o Omission) bool { return o.Omitted > 0 }) {

@@ -13,7 +13,8 @@ import (
 	"fence/internal/textutil"
 )
 
-// CaveatsOfShown returns the caveats that concern the named columns or the parameters of a result. It ignores unknown names.
+// CaveatsOfShown returns the caveats that concern the named columns or the parameters of a result. It ignores unknown
+// names.
 func CaveatsOfShown(f frame.Frame, shown []string) []Caveat {
 	if f.Notes() == nil {
 		return nil
@@ -22,7 +23,8 @@ func CaveatsOfShown(f frame.Frame, shown []string) []Caveat {
 		return isParameter(c) || slices.Contains(shown, c.Name)
 	})
 	part := frame.Must(frame.New(columns...))
-	return slices.Concat(warnOfScaledWork(part.Notes()), Caveats(part), warnOfBounds(f, columns), warnOfViolations(part))
+	return slices.Concat(warnOfScaledWork(part.Notes()), Caveats(part), warnOfBounds(f, columns),
+		warnOfViolations(part))
 }
 
 func isParameter(c frame.Column) bool { return c.Role().Kind == frame.RoleParameter }
@@ -38,9 +40,9 @@ func warnOfScaledWork(notes []frame.Note) []Caveat {
 		Remedy: "to compare leases, set work to a time, such as uniform(390ms,2850ms)"}}
 }
 
-// warnOfViolations returns a caveat about the algorithms that broke a promised rule, since an algorithm can look cheap by
-// being wrong. Algorithms promise different rules, so rows share a clause only if their algorithms broke the same first
-// rule with the same protection.
+// warnOfViolations returns a caveat about the algorithms that broke a promised rule, since an algorithm can look cheap
+// by being wrong. Algorithms promise different rules, so rows share a clause only if their algorithms broke the same
+// first rule with the same protection.
 func warnOfViolations(f frame.Frame) []Caveat {
 	if !notesViolation(f.Notes()) {
 		return nil

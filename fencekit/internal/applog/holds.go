@@ -7,8 +7,8 @@ import (
 	"sort"
 	"time"
 
+	"fence/fencekit/audit"
 	"fence/fencekit/trace"
-	"fence/internal/digest"
 )
 
 // hold is one turn of a worker at a lock, with what is known of it. All its numbers are rows, or none.
@@ -105,7 +105,7 @@ func (s *leases) grant(i int) {
 	switch {
 	case r.inner && lasts:
 		e.Kind = trace.KindRenew
-		s.assume(e.Line, digest.Reentry)
+		s.assume(e.Line, audit.Reentry)
 	case mayRepeat(e) && (lasts || sameToken):
 		s.drop(i)
 		h.unmatched = h.unmatched || lasts

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"time"
 
+	"fence/fencekit/audit"
 	"fence/fencekit/trace"
-	"fence/internal/digest"
 )
 
 // handover is how late a worker may log its release. It does so when the reply arrives, and by then the next may have logged its grant.
@@ -189,17 +189,17 @@ func (s *leases) implied(kind trace.Kind, h *hold, row trace.Event) trace.Event 
 			s.assume(e.Line, "a worker uses a lock without a grant: the grant is assumed to precede the log, "+
 				"so merged files must begin at the same time")
 		} else {
-			s.assume(e.Line, digest.GrantAtFirstRow)
+			s.assume(e.Line, audit.GrantAtFirstRow)
 		}
 	case trace.KindBegin:
 		e.Actor, e.Line = h.worker.name, s.events[max(h.first, h.start)].Line
 		fields = s.boundBegin(h, fields[1:])
-		s.assume(e.Line, digest.HoldsUntilLastRow)
+		s.assume(e.Line, audit.HoldsUntilLastRow)
 	case trace.KindEnd:
 		e.Actor, e.Line = h.worker.name, s.events[max(h.last, h.start)].Line
 		fields = ofEnd
 	case trace.KindExpire:
-		s.assume(e.Line, digest.EndsAtNextGrant)
+		s.assume(e.Line, audit.EndsAtNextGrant)
 	}
 	if e.Actor == service && row.Kind == trace.KindGrant && kind != trace.KindGrant {
 		e.Actor = row.Actor

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"fence/fencekit/audit"
 	"fence/fencekit/trace"
-	"fence/internal/digest"
 )
 
 // The actors that workers tell of without naming them.
@@ -154,7 +154,7 @@ func (s *leases) completeRows() {
 		}
 		s.fill(e, "lock", r.claim.lock.name, "no lock is named: it is taken to be the one with this token, or else the worker's newest")
 		if atStore(e.Kind) {
-			s.fill(e, "obj", e.First("lock"), digest.ObjectPerLock)
+			s.fill(e, "obj", e.First("lock"), audit.ObjectPerLock)
 			if oneStore && r.claim.worker.host().name != e.Actor {
 				s.fill(e, "store", store,
 					"all actors are taken to write to one store; if there are several, use --map store=COLUMN")
@@ -181,7 +181,7 @@ func (s *leases) nameWorker(e *trace.Event, worker *actor) {
 	case e.Kind == trace.KindGrant && e.First("by") != "":
 		s.assume(e.Line, "a grant has no to= field: it is assumed to go to the worker in its by= field")
 	case own:
-		s.assume(e.Line, digest.ActorIsWorker)
+		s.assume(e.Line, audit.ActorIsWorker)
 	default:
 		s.assume(e.Line, "the actor never gets a lock, so its row is taken to be about the holder of the token or lock")
 	}
@@ -219,6 +219,6 @@ func (s *leases) setUntil(e *trace.Event, h *hold) {
 			"a renewal without an expiry time is taken to last as long as the lease before it")
 	case e.Kind != trace.KindGrant:
 		e.Kind = trace.KindNote
-		s.assume(e.Line, digest.RenewalWithoutEnd)
+		s.assume(e.Line, audit.RenewalWithoutEnd)
 	}
 }

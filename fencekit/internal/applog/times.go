@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
+	"fence/fencekit/audit"
 	"fence/fencekit/internal/durationtable"
 	"fence/fencekit/trace"
-	"fence/internal/digest"
 	"fence/internal/input/duration"
 	"fence/internal/input/table"
 	"fence/internal/input/textfile"
@@ -106,7 +106,7 @@ func (r *reader) setTimes(e *trace.Event, cells timeCells) error {
 		r.assume(e.Line, "a ttl of 0 or less is ignored")
 		return nil
 	case end == cells.ttl:
-		r.assume(e.Line, digest.LastsForTTL)
+		r.assume(e.Line, audit.LastsForTTL)
 		if ttl > 10*day && likeNanoseconds(end) {
 			r.assume(e.Line, "the ttl is more than 10 days; if it counts nanoseconds, as slog does, say ttl=COLUMN:ns")
 		}

@@ -85,7 +85,7 @@ func TestEffectsAreGuarded(t *testing.T) {
 		`os.WriteFile("a", nil, 0)`: "os.WriteFile", `os.Stdout.Chmod(0)`: "os.File.Chmod", `fmt.Scan()`: "fmt.Scan",
 		`bufio.NewReader(os.Stdin)`: "os.Stdin", `syscall.Unlink("a")`: "syscall.Unlink", `http.Get("")`: "http.Get",
 		`study.Sweep().Save("a")`: "study.Table.Save", `plot.New().Save(1, 1, "a")`: "plot.Plot.Save",
-		`outfile.Create("a")`: "outfile.Create", `new(sql.DB).Exec("")`: "sql.DB.Exec", `nb.Tweak(nil)`: "nb.Tweak",
+		`os.Create("a")`: "os.Create", `new(sql.DB).Exec("")`: "sql.DB.Exec", `nb.Tweak(nil)`: "nb.Tweak",
 		`template.New("").Execute(nil, 1)`: "template.Template.Execute", `reflect.ValueOf(1)`: "reflect.ValueOf",
 		`interface{ Save(string, ...string) }(study.Sweep()).Save("a")`: "Save",
 		`io.EOF = nil`: "an assignment to io.EOF",

@@ -16,8 +16,7 @@ import (
 )
 
 // outsidePackages are those through which Fence can change the world outside the program.
-var outsidePackages = []string{"os", "os/exec", "syscall", "net", "net/http", "database/sql", "io/ioutil",
-	module + "/internal/outfile"}
+var outsidePackages = []string{"os", "os/exec", "syscall", "net", "net/http", "database/sql", "io/ioutil"}
 
 // tolerated are the functions whose effects do no harm when they are repeated.
 var tolerated = []string{

@@ -212,7 +212,8 @@ func TestUnpackedSourcesAreMended(t *testing.T) {
 	packages, err := importable(dir)
 	has := func(name string) bool { return slices.Contains(packages, ours("module")+"/"+name) }
 	if err != nil || !has("fencekit") || !has("fencekit/txn/history") || !has("fencekit/trace") ||
-		has("fencekit/ordering/sqlitestore") || has("fencekit/frame/internal/columnar") {
+		has("fencekit/ordering/sqlitestore") || has("fencekit/frame/internal/columnar") ||
+		has("fencekit/frame/evidence") || has("fencekit/lesson/episode") {
 		t.Errorf("cells get %v; %v", packages, err)
 	}
 }

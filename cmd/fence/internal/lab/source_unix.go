@@ -62,6 +62,12 @@ func unpack(dir string) error {
 	return nil
 }
 
+// notForCells names the folders whose packages a cell gets only by an import of its own. Two families have an
+// sqlitestore. The other packages are public only because Fence's figures or commands need them, and their names would
+// get in the way of a user's own.
+var notForCells = []string{"internal", "testdata", "sqlitestore",
+	"captions", "evidence", "export", "families", "lesson", "papertable", "sweepspec"}
+
 // importable returns the packages that a cell need not import itself.
 func importable(source string) ([]string, error) {
 	module := ours("module")
@@ -70,9 +76,7 @@ func importable(source string) ([]string, error) {
 		switch {
 		case err != nil:
 			return err
-		case d.Name() == "internal", d.Name() == "testdata":
-			return fs.SkipDir
-		case d.Name() == "sqlitestore": // two families have one
+		case slices.Contains(notForCells, d.Name()):
 			return fs.SkipDir
 		case path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go"):
 			packages = append(packages, module+"/"+path.Dir(name))

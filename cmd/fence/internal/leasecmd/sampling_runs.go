@@ -40,7 +40,7 @@ func (m *model) chooseRare(e *fencekit.Experiment, forPrograms bool) (run rareRu
 	measured := *e
 	measured.Seed, measured.Trials = fencekit.New().Seed, 0
 	measured.Progress = trialProgress(m.a, &measured)
-	rates, err := fencekit.MeasureRare(m.a.Ctx, measured)
+	rates, err := measured.MeasureRare(m.a.Ctx)
 	if err != nil {
 		return run, err
 	}
@@ -51,7 +51,7 @@ func (m *model) chooseRare(e *fencekit.Experiment, forPrograms bool) (run rareRu
 		}
 		e.Seed = seed
 	}
-	if run.RareRun, err = fencekit.RunRare(*e, e.Seed); err != nil {
+	if run.RareRun, err = (*e).RunRare(e.Seed); err != nil {
 		return run, err
 	}
 	run.about, run.summary, err = run.Describe(m.a.Ctx, measured, rates)

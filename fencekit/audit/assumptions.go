@@ -1,4 +1,4 @@
-package digest
+package audit
 
 import "strings"
 
@@ -38,9 +38,9 @@ var briefAssumptions = []struct{ full, brief string }{
 	{NoObjectName, "one object for all writes and reads that name none"},
 }
 
-// Assumption shortens a remark to a clause for one screen. It returns "" if the screen already shows the assumption,
-// and the remark itself if it is not one of the common assumptions.
-func Assumption(remark string) string {
+// ShortenAssumption shortens a remark to a clause for one screen. It returns "" if the screen already shows the
+// assumption, and the remark itself if it is not one of the common assumptions.
+func ShortenAssumption(remark string) string {
 	for _, a := range briefAssumptions {
 		if strings.HasSuffix(remark, a.full) {
 			return a.brief
