@@ -1,7 +1,6 @@
 package fencekit
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -20,9 +19,9 @@ func TestCanBeOvertakenAgreesWithTrials(t *testing.T) {
 		name, values, _ := strings.Cut(word, "=")
 		axes = append(axes, Axis{Name: name, Values: strings.Split(values, "|")})
 	}
-	for _, e := range frame.Must(Combinations(base, axes)) {
-		results := frame.Must(Compare(t.Context(), e))
-		destroyed := slices.Max(readFloats(results, "work_destroyed")[0])
+	results := frame.Must(Grid(t.Context(), base, axes...))
+	for row, e := range frame.Must(Combinations(base, axes)) {
+		destroyed := results.Float("work_destroyed", row)
 		if p := &e.Params; canBeOvertaken(p) != (destroyed > 0) {
 			t.Errorf("lease %v, %d writes, sources %v: %v destroyed", p.Lease, p.Writes, p.Sources, destroyed)
 		}

@@ -166,7 +166,9 @@ func (run wholeRun) checkOutcome(t *testing.T, text string) (want []string) {
 	switch isAborted := run.fate == lease.IsAborted; {
 	case run.w == nil, isAborted && run.w.Check > run.r.to, !isAborted && run.w.Arrive > run.r.to:
 		want = []string{"not written"}
-	case isAborted && run.w.Live && !run.r.e.Params.EarlyRelease:
+	case isAborted && run.r.e.Params.EarlyRelease: // the abort changes the run, so it is neither good nor bad
+		want = []string{"aborted by the check"}
+	case isAborted && run.w.Live:
 		want = []string{"✗ good write aborted"}
 	case isAborted:
 		want = []string{"✓ aborted"}

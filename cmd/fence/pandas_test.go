@@ -26,7 +26,7 @@ func main() {
 %s}
 `
 
-const pandasData = `Date,Site,Lease (s),Wait (ms),Writes
+const pandasData = `Date,Site,Lease (s),Wait (ms),Requests
 11/20/2026,lab,3,3500,1200
 11/21/2026,lab,5,900,800
 12/1/2026,cloud,3,1500,950

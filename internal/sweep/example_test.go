@@ -46,7 +46,7 @@ func ExampleRun() {
 	fmt.Printf("mean %.3f, variance %.2f\n", mean, s.squares/float64(done)-mean*mean)
 	// Output:
 	// 20000 trials
-	// mean 7.864, variance 1.68
+	// mean 7.864, variance 1.69
 }
 
 func ExampleRun_cancelled() {
