@@ -79,7 +79,7 @@ func filedWords(words []string) []string {
 	for _, word := range words {
 		if nameIn(word) == "params" {
 			p := lease.Default()
-			filed, _ := sweepspec.BelowFlags(&p, valueIn(word), sweepcache.For().Open) // the sweep reports an error
+			filed, _ := fencekit.ReadParams(&p, valueIn(word), sweepcache.For().Open) // the sweep reports an error
 			return slices.Collect(maps.Keys(filed))
 		}
 	}

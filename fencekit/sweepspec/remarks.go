@@ -9,15 +9,16 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// Idle returns a caveat for each given parameter that decides nothing in any of the experiments, as the text for
-// [evidence.AsCaveats]. A parameter that depends on one that a command sets by itself is taken to count.
-func Idle(experiments []fencekit.Experiment, given func(string) bool, sets []string) (texts []string) {
+// FindIdle returns a caveat for each given parameter that has no effect in any combination, as a text for
+// evidence.AsCaveats. sets names the parameters that the caller will set itself; one that depends on them is not idle.
+func (r *Reader) FindIdle(sets []string) (texts []string) {
+	experiments := r.Combinations
 	for _, a := range fencekit.Parameters() {
 		p := &experiments[0].Params
 		_, by := a.Idle(p)
 		// A file that also has the switch keeps the setting in reserve, as those of --print-params do.
-		isForgotten := p.IsFiled(a.Name) && lease.SwitchesFaults(by) && !p.IsFiled(by) && !given(by)
-		if !given(a.Name) && !isForgotten {
+		isForgotten := p.IsFiled(a.Name) && lease.SwitchesFaults(by) && !p.IsFiled(by) && !r.Gives(by)
+		if !r.Gives(a.Name) && !isForgotten {
 			continue
 		}
 		if why := whyIdle(a, experiments, sets); why != "" {
@@ -25,7 +26,7 @@ func Idle(experiments []fencekit.Experiment, given func(string) bool, sets []str
 		}
 	}
 	hasNoRate := func(e fencekit.Experiment) bool { return e.Params.PauseRate == 0 }
-	if given("pause-p") && !slices.ContainsFunc(experiments, hasNoRate) {
+	if r.Gives("pause-p") && !slices.ContainsFunc(experiments, hasNoRate) {
 		texts = append(texts, "pause-p has no effect: pause-rate overrides it\nset pause-rate to 0 to use pause-p")
 	}
 	return texts

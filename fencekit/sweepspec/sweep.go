@@ -41,18 +41,14 @@ func cut(texts, known []string, aliases map[string]string) (all []word, err erro
 	return all, nil
 }
 
-// Grid is what the words of a sweep of the lease model say.
+// A Grid is a sweep of the lease model, as read from its arguments.
 type Grid struct {
-	Experiment   fencekit.Experiment
-	Axes         []fencekit.Axis // none if nothing varies
-	Options      fencekit.GridOptions
-	Combinations []fencekit.Experiment
-	Idle         []string // see [Idle]
-	Remarks      []string // what was assumed
+	Reader
+	Options fencekit.GridOptions
+	Idle    []string // see [Reader.FindIdle]
 
-	own      Own
-	seed     string // it is read last, since its meaning depends on the trials
-	computed []word // the values that are set last, since they may use the others
+	own  Own
+	seed string // it is read last, since its meaning depends on the trials
 }
 
 // Own holds the user's additions to the lease model.
@@ -90,7 +86,7 @@ func ReadGrid(texts []string, open fencekit.Opener) (Grid, error) {
 
 // ReadGridOf is like [ReadGrid], but starts from an experiment that knows the user's parameters.
 func ReadGridOf(e fencekit.Experiment, own Own, texts []string, open fencekit.Opener) (Grid, error) {
-	g := Grid{Experiment: e, own: own, seed: sweep.FormatSeed(e.FirstSeed())}
+	g := Grid{Reader: Reader{Experiment: e}, own: own, seed: sweep.FormatSeed(e.FirstSeed())}
 	for _, p := range own.Postures {
 		if !strings.Contains(p.Name, "+") { // like the check and the fence, which are defaults only on their own
 			g.Experiment.Postures = append(g.Experiment.Postures, p)
@@ -100,72 +96,45 @@ func ReadGridOf(e fencekit.Experiment, own Own, texts []string, open fencekit.Op
 	if err != nil {
 		return g, err
 	}
-	given := func(name string) bool { return slices.ContainsFunc(words, func(w word) bool { return w.name == name }) }
-	p, filed := &g.Experiment.Params, map[string]bool{}
 	for _, w := range words { // the file comes first, wherever it stands
 		if w.name == "params" {
-			if filed, err = BelowFlags(p, w.list, open); err != nil {
+			if err := g.ReadFile(w.list, open); err != nil {
 				return g, fmt.Errorf("params: %w", err)
 			}
 		}
 	}
-	rated := Rated(given, filed)
 	for _, w := range words {
-		if err := g.read(w, rated, open); err != nil {
+		if err := g.read(w, open); err != nil {
 			return g, err
 		}
 	}
-	var names []string
-	for _, w := range words {
-		names = append(names, w.name)
-	}
-	g.Experiment.ChooseSources(names...)
-	for _, w := range g.computed {
-		ReadFiles(w.name, w.list, open)
-		if err := g.Experiment.Bind(w.name, w.list); err != nil {
-			return g, err
-		}
-	}
-	err = g.combine(given, rated)
+	err = g.finish(slices.ContainsFunc(words, func(w word) bool { return w.name == "trials" }))
 	return g, err
 }
 
-// combine completes the experiment once all words are read, and makes its combinations.
-func (g *Grid) combine(given func(string) bool, rated bool) (err error) {
-	p := &g.Experiment.Params
-	if p.End == lease.EndAuto {
-		p.End = lease.EndFinish
+// finish completes the experiment once all words are read, and makes its combinations.
+func (g *Grid) finish(hasTrials bool) error {
+	e := &g.Experiment
+	if e.Params.End == lease.EndAuto {
+		e.Params.End = lease.EndFinish
 	}
-	if !given("trials") {
-		g.Experiment.Trials = DefaultTrials(&g.Experiment, g.Options)
+	if !hasTrials {
+		e.Trials = DefaultTrials(e, g.Options)
 	}
-	if err := g.Experiment.Set("seed", g.seed); err != nil {
+	if err := errors.Join(g.Resolve(), e.Set("seed", g.seed)); err != nil {
 		return err
 	}
-	g.Experiment.PinSeed()
-	pauseVaries := slices.ContainsFunc(g.Axes, func(x fencekit.Axis) bool { return x.Name == "pause" })
-	if rated && !pauseVaries {
-		if err := fencekit.UseRecordedRate(p); err != nil {
-			return err
-		}
-	}
-	if g.Axes == nil {
-		g.Combinations, err = []fencekit.Experiment{g.Experiment}, g.Experiment.Validate()
-	} else {
-		g.Combinations, err = fencekit.Combinations(g.Experiment, g.Axes)
-	}
-	if err != nil {
+	e.PinSeed()
+	if err := g.Combine(); err != nil {
 		return err
 	}
-	g.Remarks, g.Idle = remarks(g.Combinations), Idle(g.Combinations, given, nil)
-	for i := range g.Combinations { // the sweep checks them together, and each may then be repeated alone
-		g.Combinations[i].Params.AllowUnused()
-	}
+	g.Idle = g.FindIdle(nil)
+	g.AllowUnused() // the sweep checks the combinations together
 	return nil
 }
 
-// read sets what a word has one value for, and varies what it has several for.
-func (g *Grid) read(w word, rated bool, open fencekit.Opener) (err error) {
+// read applies a word. A parameter with several values becomes an axis.
+func (g *Grid) read(w word, open fencekit.Opener) (err error) {
 	e := &g.Experiment
 	switch w.name {
 	case "params":
@@ -199,45 +168,29 @@ func (g *Grid) read(w word, rated bool, open fencekit.Opener) (err error) {
 		}
 		g.seed = x.Values[0]
 		if len(x.Values) > 1 {
-			g.Axes = append(g.Axes, x)
+			g.Vary(x)
 		}
 		return nil
 	}
+	x := fencekit.Axis{Name: w.name}
 	if slices.Contains(g.own.Params, w.name) {
-		return g.readOwn(w)
+		x.Values, err = Knob(w.name, w.list)
+	} else if _, err = fencekit.LookupParameter(w.name); err == nil {
+		x, err = Axis(w.name, w.list)
 	}
-	a, err := fencekit.LookupParameter(w.name)
 	if err != nil {
 		return err
 	}
-	x, err := Axis(w.name, w.list)
-	if err != nil {
-		return err
-	}
-	if len(x.Values) == 1 && expr.Contains(x.Values[0]) {
-		g.computed = append(g.computed, word{w.name, x.Values[0]})
-		return nil
+	for _, value := range x.Values {
+		if len(x.Values) > 1 || expr.Contains(value) { // the experiment opens these files without open
+			ReadFiles(w.name, value, open)
+		}
 	}
 	if len(x.Values) == 1 {
-		return a.SetWith(&e.Params, x.Values[0], open)
+		return g.Set(w.name, x.Values[0], open)
 	}
-	for _, value := range x.Values { // the grid opens them by itself
-		ReadFiles(w.name, value, open)
-	}
-	x.Rated = rated
-	g.Axes = append(g.Axes, x)
+	g.Vary(x)
 	return nil
-}
-
-// readOwn is read for one of the user's parameters.
-func (g *Grid) readOwn(w word) error {
-	values, err := Knob(w.name, w.list)
-	if len(values) == 1 {
-		g.computed = append(g.computed, word{w.name, values[0]})
-	} else {
-		g.Axes = append(g.Axes, fencekit.Axis{Name: w.name, Values: values})
-	}
-	return err
 }
 
 // postures is like [lease.ParsePostures], but also knows the user's postures.
@@ -265,16 +218,6 @@ func count(w word) (int, error) {
 		return 0, fmt.Errorf("%s = %q: must be a single whole number, 1 or more", w.name, w.list)
 	}
 	return n, nil
-}
-
-// remarks returns what is to be said of experiments, each thing once.
-func remarks(all []fencekit.Experiment) (lines []string) {
-	for _, a := range fencekit.Parameters() {
-		for i := range all {
-			lines = append(lines, a.Remarks(&all[i].Params)...)
-		}
-	}
-	return sliceutil.Distinct(lines)
 }
 
 // Costs is what the words of a sweep of a family say.
@@ -404,25 +347,4 @@ func once(name string, values []string) error {
 		seen[v] = true
 	}
 	return nil
-}
-
-// Rated says whether a recording of pauses brings its rate along. It does not where a given parameter says how often
-// pauses come, or the parameter file does; but what a file says together with another pause belongs to that pause, and
-// goes with it.
-func Rated(given func(name string) bool, filed map[string]bool) bool {
-	inFile := filed["pause-p"] || filed["pause-rate"]
-	return !given("pause-p") && !given("pause-rate") && (!inFile || given("pause") && filed["pause"])
-}
-
-// BelowFlags is [fencekit.ReadParams] without the rate of a recording, which [Rated] settles once all flags are known.
-func BelowFlags(p *lease.Params, name string, open fencekit.Opener) (map[string]bool, error) {
-	rate := p.PauseRate
-	filed, err := fencekit.ReadParams(p, name, open)
-	if !filed["pause-rate"] {
-		p.PauseRate = rate
-	}
-	if errors.Is(err, fencekit.ErrNoRate) {
-		return filed, nil
-	}
-	return filed, err
 }

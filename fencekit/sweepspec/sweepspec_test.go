@@ -67,7 +67,7 @@ func TestRemarks(t *testing.T) {
 		"pause-p=0.5 pause-rate=1": "pause-p has no effect",
 	} {
 		g, err := ReadGrid(strings.Fields(words), noFile)
-		got := strings.Join(append(g.Remarks, g.Idle...), "\n")
+		got := strings.Join(append(g.Remarks(), g.Idle...), "\n")
 		if err != nil || !strings.HasPrefix(got, want) || want == "" && got != "" {
 			t.Errorf("%s: got %q, %v, want %q", words, got, err, want)
 		}

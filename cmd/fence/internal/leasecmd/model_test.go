@@ -31,6 +31,17 @@ func TestPlainWords(t *testing.T) {
 	}
 }
 
+func TestAllWrongFlagsAreReportedAtOnce(t *testing.T) {
+	t.Chdir(t.TempDir())
+	WriteFile(t, "p.yaml", "think: soon\n")
+	r := Fence(Words("grid --params p.yaml --trials x --lease y --margin leese/3 --postures no --vary gap=1s..2s")...)
+	for _, name := range []string{"think", "trials", "lease", "margin", "postures", "gap"} {
+		if r.Code != cli.ExitBadInput || !strings.Contains(r.Errors, name+" = ") {
+			t.Errorf("got exit code %d and %q, want an error about %s", r.Code, r.Errors, name)
+		}
+	}
+}
+
 func TestWorkThatIsAShareOfTheLeaseIsSaid(t *testing.T) {
 	const share, work = "work takes ", " --work 'uniform(0.13,0.95)'"
 	Says(t, "compare --trials 2 --lease 10s"+work, share+"1.3s to 9.5s with a lease of 10s")

@@ -22,6 +22,7 @@ func TestWordsAreFlags(t *testing.T) {
 		"pause=file(p.csv)", "pause=file(p.csv) pause-p=0.9", "pause-rate=0.3 pause=file(p.csv)", "pause=file(p.csv),2s", "params=pause.yaml",
 		"params=pause.yaml pause=file(p.csv),2s", "params=pause.yaml pause-p=0.1,0.2", "pause=file(p.csv) params=rate.yaml",
 		"params=both.yaml pause=file(p.csv)", "lease=4s params=rate.yaml", "sources=pauses+delay postures=all seed=9",
+		"sources=all pause=exp(2*lease)", "wire=lease/2 params=pause.yaml", "pause=file(p.csv)*writes writes=1,2",
 	} {
 		words, args := strings.Fields(text+" margin=0s,1s trials=3"), []string{"grid", "-f", "csv"}
 		for _, word := range words {

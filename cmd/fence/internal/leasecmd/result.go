@@ -67,8 +67,8 @@ func (m *model) writeRows(e *fencekit.Experiment, f frame.Frame, p presentation)
 
 // originOf returns the origin of an experiment's rows.
 func (m *model) originOf(e *fencekit.Experiment, rows frame.Frame) views.Origin {
-	if m.grid != nil {
-		return views.Origin{Seed: &e.Seed, Record: sweepspec.RecordGrid(m.grid, rows)}
+	if m.args.Axes != nil {
+		return views.Origin{Seed: &e.Seed, Record: sweepspec.RecordGrid(m.args.Combinations, rows)}
 	}
 	return views.OriginOf(e, rows)
 }

@@ -11,7 +11,6 @@ import (
 	"fence/cmd/fence/internal/cmdline"
 	"fence/fencekit"
 	"fence/fencekit/frame"
-	"fence/fencekit/sweepspec"
 	"fence/plots"
 	"fence/report/document"
 	"fence/report/screens"
@@ -90,17 +89,7 @@ func sweepOf(a *cli.App, cmd *cobra.Command, w wants, s shown,
 			return fmt.Errorf("--%s cannot be given to %s, which sets that parameter itself%s", given[0],
 				cmd.CommandPath(), instead)
 		}
-		if names := m.expressions(); m.print && len(m.varied()) > 0 && names != nil {
-			return fmt.Errorf("--print-params cannot write the expression in --%s, because its value differs "+
-				"between rows; omit that flag now, and pass it when you use the file with --params", names[0])
-		}
-		if m.print && len(m.varied()) > 0 {
-			m.a.Remark("--print-params does not write --vary; pass --vary again when you use the file with --params")
-		}
 		return m.running(o, func(e *fencekit.Experiment) error {
-			if m.flags.Changed("precision") && !m.flags.Changed("trials") && !isRare(e) {
-				e.Trials = m.defaultTrials(sweepspec.PreciseTrials)
-			}
 			e.Progress = trialProgress(a, e)
 			f, err := experiment(a.Ctx, m, *e)
 			return s.write(m, e, f, err)
@@ -165,7 +154,7 @@ func (s shown) measures(m *model) []string {
 
 // hasUsualParams reports whether the parameters are the published ones, so that a suggested command needs no flags.
 func (m *model) hasUsualParams() bool {
-	isGiven := func(p fencekit.Parameter) bool { return m.given(p.Name) }
+	isGiven := func(p fencekit.Parameter) bool { return m.args.Gives(p.Name) }
 	return m.file == "" && m.schedule == "" && !slices.ContainsFunc(fencekit.Parameters(), isGiven)
 }
 

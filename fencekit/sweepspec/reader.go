@@ -1,0 +1,142 @@
+package sweepspec
+
+import (
+	"errors"
+	"maps"
+	"slices"
+
+	"fence/fencekit"
+	"fence/internal/expr"
+	"fence/internal/sliceutil"
+)
+
+// A Reader applies a user's arguments to an experiment of the lease model. The commands pass it their flags and
+// [ReadGrid] its words, so that both mean the same.
+//
+// Call ReadFile first, then Set and Vary in any order, then Resolve, and then Combine. A caller may continue after an
+// error of ReadFile or Set, to report all errors at once.
+type Reader struct {
+	Experiment   fencekit.Experiment
+	Axes         []fencekit.Axis       // nil if nothing varies
+	Filed        map[string]bool       // the names that the parameter file sets
+	Computed     []string              // the parameters that Resolve sets, since they may depend on others
+	Combinations []fencekit.Experiment // set by Combine
+
+	values map[string]string // the arguments of Set
+}
+
+// ReadFile reads a parameter file, whose values the other arguments override.
+func (r *Reader) ReadFile(name string, open fencekit.Opener) (err error) {
+	p := &r.Experiment.Params
+	rate := p.PauseRate
+	r.Filed, err = fencekit.ReadParams(p, name, open)
+	// The rate of a recording is left to Resolve, because a later argument may replace the recording or give a rate.
+	if !r.Filed["pause-rate"] {
+		p.PauseRate = rate
+	}
+	if errors.Is(err, fencekit.ErrNoRate) {
+		return nil
+	}
+	return err
+}
+
+// Set gives a parameter one value, which may be an expression. If open is nil, recordings are read from the file
+// system. Those of an expression always are.
+func (r *Reader) Set(name, text string, open fencekit.Opener) error {
+	if r.values == nil {
+		r.values = map[string]string{}
+	}
+	r.values[name] = text
+	scratch := r.Experiment                                   // a failed attempt may leave a wrong value behind
+	if a, err := fencekit.LookupParameter(name); err == nil { // otherwise it may be one of the user's own
+		if open == nil {
+			err = a.Set(&scratch.Params, text)
+		} else {
+			err = a.SetWith(&scratch.Params, text, open)
+		}
+		if err == nil {
+			r.Experiment = scratch
+		}
+		if err == nil || !expr.Contains(text) {
+			return err
+		}
+	}
+	if err := scratch.Bind(name, text); err != nil {
+		return err
+	}
+	r.Computed = append(r.Computed, name)
+	return nil
+}
+
+// Vary adds an axis. Combine checks its name and its values.
+func (r *Reader) Vary(x fencekit.Axis) { r.Axes = append(r.Axes, x) }
+
+// Varies reports whether a parameter has an axis.
+func (r *Reader) Varies(name string) bool {
+	return slices.ContainsFunc(r.Axes, func(x fencekit.Axis) bool { return x.Name == name })
+}
+
+// Gives reports whether an argument sets or varies a parameter. The parameter file does not count.
+func (r *Reader) Gives(name string) bool {
+	_, isSet := r.values[name]
+	return isSet || r.Varies(name)
+}
+
+// GivesRate reports whether an argument says how often pauses come.
+func (r *Reader) GivesRate() bool { return r.Gives("pause-p") || r.Gives("pause-rate") }
+
+// UsesRecordedRate reports whether a recording of pauses also sets their rate. It does unless an argument or the
+// parameter file gives a rate. A rate that the file gives for its own pause is dropped if an argument replaces that
+// pause.
+func (r *Reader) UsesRecordedRate() bool {
+	inFile := r.Filed["pause-p"] || r.Filed["pause-rate"]
+	return !r.GivesRate() && (!inFile || r.Gives("pause") && r.Filed["pause"])
+}
+
+// Resolve sets what depends on several arguments: the faults that run, the values of expressions, and the rate of
+// recorded pauses.
+func (r *Reader) Resolve() error {
+	e := &r.Experiment
+	given := slices.Sorted(maps.Keys(r.values))
+	for i, x := range r.Axes {
+		given = append(given, x.Name)
+		r.Axes[i].Rated = x.Name == "pause" && r.UsesRecordedRate()
+	}
+	e.ChooseSources(given...) // before Bind, which would choose them without knowing whether sources is given
+	for _, name := range r.Computed {
+		if err := e.Bind(name, r.values[name]); err != nil {
+			return err
+		}
+	}
+	if (r.Gives("pause") || r.Filed["pause"]) && !r.Varies("pause") && r.UsesRecordedRate() {
+		return fencekit.UseRecordedRate(&e.Params)
+	}
+	return nil
+}
+
+// Combine makes and validates an experiment for each combination of the axes' values. Without axes there is one.
+func (r *Reader) Combine() (err error) {
+	if r.Axes == nil {
+		r.Combinations = []fencekit.Experiment{r.Experiment}
+		return r.Experiment.Validate()
+	}
+	r.Combinations, err = fencekit.Combinations(r.Experiment, r.Axes)
+	return err
+}
+
+// Remarks returns what was assumed in reading the recordings of the combinations, without repeats.
+func (r *Reader) Remarks() (texts []string) {
+	for _, a := range fencekit.Parameters() {
+		for i := range r.Combinations {
+			texts = append(texts, a.Remarks(&r.Combinations[i].Params)...)
+		}
+	}
+	return sliceutil.Distinct(texts)
+}
+
+// AllowUnused lets each combination run alone, although it may have settings of faults that only others simulate.
+func (r *Reader) AllowUnused() {
+	for i := range r.Combinations {
+		r.Combinations[i].Params.AllowUnused()
+	}
+}
