@@ -37,7 +37,7 @@ func parseInput(arg string) (in input, err error) {
 	}
 	m := valueRange.FindStringSubmatch(in.text)
 	if m == nil {
-		in.options, err = sweepspec.Knob(in.name, in.text)
+		in.options, err = sweepspec.ParseKnob(in.name, in.text)
 		return in, err
 	}
 	in.prefix, in.from, in.suffix = m[1], m[2], m[5]

@@ -123,7 +123,7 @@ func (g Groups) checkWarmUps(method string, c frame.Column, keys []string) {
 
 // partName returns the file that a command wrote, or else names a sweep by its first seed.
 func (o origin) partName() string {
-	for _, flag := range sweepspec.Flags(o.text("command")) {
+	for _, flag := range sweepspec.ParseFlags(o.text("command")) {
 		if flag.Name == "o" || flag.Name == "output" {
 			return flag.Value
 		}

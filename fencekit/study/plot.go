@@ -142,7 +142,7 @@ func (t Table) possibleParameters(result string) (names []string) {
 func (t Table) labelPositions(column string, values []any) (positions []float64, err error) {
 	c := t.column(column)
 	for _, v := range values {
-		rows, err := sweepspec.Rows(c, colname.Bare(column), fmt.Sprint(v))
+		rows, err := sweepspec.FindRows(c, colname.Bare(column), fmt.Sprint(v))
 		switch {
 		case err != nil:
 			return nil, fmt.Errorf("study: LabelPoints: %w", err)

@@ -90,7 +90,7 @@ func filedWords(words []string) []string {
 func fixesBaseline(words []string, versus string) bool {
 	name, _, _ := strings.Cut(valueIn(versus), ":")
 	return slices.ContainsFunc(words, func(word string) bool {
-		values, _ := sweepspec.Knob(name, valueIn(word))
+		values, _ := sweepspec.ParseKnob(name, valueIn(word))
 		return notReplaced([]string{name}, []string{word}) == nil && len(values) == 1
 	})
 }
@@ -111,7 +111,7 @@ func (m Model) idleInLeaseModel(words []string) (names []string) {
 
 // idleInFamily is like idleInLeaseModel for a family that has the model's parameters and functions.
 func (m Model) idleInFamily(f *protocol.Family, words []string) (names []string) {
-	if all, each, _ := sweepspec.Replicates(words); all != nil {
+	if all, each, _ := sweepspec.SplitSeeds(words); all != nil {
 		words = each[0]
 	}
 	if c, err := sweepspec.ReadCosts(f, m.foldParams(words), sweepcache.For().Open); err == nil {

@@ -16,8 +16,9 @@ import (
 	"fence/internal/usererr"
 )
 
-// Value reads a number in the unit of a column. A duration needs its unit, since 2 could be seconds or milliseconds.
-func Value(c frame.Column, text string) (float64, error) {
+// ParseValue parses a number, and returns it in the unit of a column. A duration needs its unit, since 2 could be
+// seconds or milliseconds.
+func ParseValue(c frame.Column, text string) (float64, error) {
 	if c.Kind() != frame.Int && c.Kind() != frame.Float && c.Kind() != frame.Duration { // a computed or a text column
 		c = frame.Floats(c.Name, nil).WithMeta(c.Meta).WithRole(c.Role())
 	}
@@ -28,7 +29,7 @@ func Value(c frame.Column, text string) (float64, error) {
 	return value.Float(0), nil
 }
 
-// parse is like [frame.Column.Parse], but insists on the unit of a duration as [Value] does.
+// parse is like [frame.Column.Parse], but insists on the unit of a duration as [ParseValue] does.
 func parse(c frame.Column, text string) (frame.Column, error) {
 	value, err := c.Parse(text)
 	if c.TimeUnit() != 0 && (err != nil || !c.TakesPlainNumbers() && !duration.Valid(text)) {
@@ -38,9 +39,9 @@ func parse(c frame.Column, text string) (frame.Column, error) {
 	return value, err
 }
 
-// Matches marks the rows of a column that have a value, of which there must be one. If the column was named with its
-// unit, a duration may be a bare number.
-func Matches(c frame.Column, named, text string) ([]bool, error) {
+// MatchRows reports for each row of c whether it has the value text. It is an error if none has. named is the user's
+// name for the column; if it includes the unit, a duration may be a bare number.
+func MatchRows(c frame.Column, named, text string) ([]bool, error) {
 	if text == "" {
 		keep := sliceutil.Map(sliceutil.UpTo(c.Len()), func(row int) bool { return c.Text(row) == "" })
 		if !slices.Contains(keep, true) {
@@ -70,14 +71,14 @@ func Matches(c frame.Column, named, text string) ([]bool, error) {
 		})
 	}
 	if !slices.Contains(keep, true) {
-		return nil, notAmong("where "+named+": no row has", text, c.TypedValues())
+		return nil, notAmongError("where "+named+": no row has", text, c.TypedValues())
 	}
 	return keep, nil
 }
 
-// Rows is like [Matches], but returns the numbers of the rows.
-func Rows(c frame.Column, named, text string) (rows []int, err error) {
-	keep, err := Matches(c, named, text)
+// FindRows is like [MatchRows], but returns the numbers of the rows.
+func FindRows(c frame.Column, named, text string) (rows []int, err error) {
+	keep, err := MatchRows(c, named, text)
 	for row, matches := range keep {
 		if matches {
 			rows = append(rows, row)
@@ -89,10 +90,11 @@ func Rows(c frame.Column, named, text string) (rows []int, err error) {
 // unitSuffixes are the endings that the name of a column may omit, in order of preference.
 var unitSuffixes = []string{"", "_ms", "_s", "_ppm", "_pct"}
 
-// Column is like [ColumnBySuffix]. If that finds none, a word may also omit any other spelling of a unit, and differ in
-// case and in what separates its words, as margin does for "Margin (s)", and abort_rate for "Abort rate".
-func Column(f frame.Frame, word string) (frame.Column, error) {
-	c, err := ColumnBySuffix(f, word)
+// FindColumn returns the column that a word names. It tries [FindColumnBySuffix] first. Failing that, the word may omit
+// any other spelling of a unit, and differ in case and separators, as margin does from "Margin (s)", and abort_rate
+// from "Abort rate".
+func FindColumn(f frame.Frame, word string) (frame.Column, error) {
+	c, err := FindColumnBySuffix(f, word)
 	if err == nil {
 		return c, nil
 	}
@@ -118,10 +120,10 @@ func Column(f frame.Frame, word string) (frame.Column, error) {
 	return c, err
 }
 
-// ColumnBySuffix returns the column that a word names. The word may omit the column's unit, and may have hyphens for
-// underscores or the reverse, so lock-delay and lock_delay both name lock-delay_ms. An exact spelling takes precedence.
-// The name or label of a rule names the column that says whether, or how often, the rule is violated.
-func ColumnBySuffix(f frame.Frame, word string) (frame.Column, error) {
+// FindColumnBySuffix returns the column that a word names. The word may omit the column's unit, and may have hyphens
+// for underscores or the reverse, so lock-delay and lock_delay both name lock-delay_ms. An exact spelling takes
+// precedence. The name or label of a rule names the column that says whether, or how often, the rule is violated.
+func FindColumnBySuffix(f frame.Frame, word string) (frame.Column, error) {
 	columns := f.Columns()
 	for _, suffix := range unitSuffixes {
 		if slices.Contains(columns, word+suffix) {
@@ -140,11 +142,11 @@ func ColumnBySuffix(f frame.Frame, word string) (frame.Column, error) {
 			}
 		}
 	}
-	return frame.Column{}, noColumn(columns, word)
+	return frame.Column{}, noColumnError(columns, word)
 }
 
-// noColumn returns the error for a word that names none of the columns.
-func noColumn(columns []string, word string) error {
+// noColumnError returns the error for a word that names none of the columns.
+func noColumnError(columns []string, word string) error {
 	isParameter := func(a fencekit.Parameter) bool {
 		isColumn := func(name string) bool { return name == a.Column() || name == a.Name+"_ms" }
 		return (colname.Same(word, a.Name) || colname.Same(word, a.Column())) && !slices.ContainsFunc(columns, isColumn)
@@ -179,11 +181,11 @@ func noColumn(columns []string, word string) error {
 		}
 		choices = append(choices, name)
 	}
-	return notAmong("there is no column", word, choices)
+	return notAmongError("there is no column", word, choices)
 }
 
-// notAmong returns the error of a wrong word, which names the nearest right ones.
-func notAmong(what, word string, right []string) error {
+// notAmongError returns the error for a word that is not among the right ones. It suggests the nearest.
+func notAmongError(what, word string, right []string) error {
 	near := frame.Nearest(word, sliceutil.Where(right, func(r string) bool { return r != word }))
 	isLonger := func(r string) bool { return r != word && strings.HasPrefix(r, word) }
 	if i := slices.IndexFunc(right, isLonger); near == "" && word != "" && i >= 0 {

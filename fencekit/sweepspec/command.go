@@ -18,8 +18,8 @@ var (
 	flagWord   = lazyregexp.New(`^--?([a-z][a-z-]*)(?:=(.*))?$`)
 )
 
-// Flags returns the flags of a command line that fence has recorded. A flag without a value has the value "true".
-func Flags(command string) (flags []Flag) {
+// ParseFlags returns the flags of a command line that fence has recorded. A flag without a value has the value "true".
+func ParseFlags(command string) (flags []Flag) {
 	needsValue := false
 	for _, word := range shellWord.FindAllString(command, -1) {
 		word = quotedPart.ReplaceAllString(word, "$1$2")
@@ -37,14 +37,14 @@ func Flags(command string) (flags []Flag) {
 // separators replace the comma in the single value of some flags, since a comma in a sweep separates several values.
 var separators = map[string]string{"sources": "+", "failover-loses": "-"}
 
-// GridWords returns the arguments of a sweep that repeats a recorded command. It returns false unless the command is
-// fence grid or fence compare.
-func GridWords(command string) (words []string, ok bool) {
+// ParseGridCommand returns the arguments of a sweep that repeats a recorded command. It returns false unless the
+// command is fence grid or fence compare.
+func ParseGridCommand(command string) (words []string, ok bool) {
 	args := strings.Fields(command)
 	if len(args) < 2 || args[0] != "fence" || args[1] != "grid" && args[1] != "compare" {
 		return nil, false
 	}
-	for _, flag := range Flags(command) {
+	for _, flag := range ParseFlags(command) {
 		switch {
 		case flag.Name == "vary":
 			words = append(words, flag.Value)

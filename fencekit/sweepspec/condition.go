@@ -36,7 +36,7 @@ func ParseCondition(f frame.Frame, text string) (Condition, error) {
 	if strings.Contains(written, "/") {
 		return parseRateCondition(f, text, m[2], written)
 	}
-	c, err := Column(f, name)
+	c, err := FindColumn(f, name)
 	if err != nil {
 		return Condition{}, err
 	}
@@ -127,7 +127,7 @@ func parseTarget(c frame.Column, name, text string) (float64, error) {
 	}
 	x, err := strconv.ParseFloat(text, 64)
 	if plain := colname.Underscore(name); err != nil || plain == colname.Bare(plain) {
-		x, err = Value(c, text)
+		x, err = ParseValue(c, text)
 	} else if _, unit := colname.CutUnit(plain); c.Kind() == frame.Duration && colname.Time(unit) != 0 {
 		x *= colname.Factor(unit, c.Unit())
 	}

@@ -8,8 +8,8 @@ import (
 	"fence/fencekit/protocol"
 )
 
-// Exploration takes the bounds crashes and losses out of the knobs of a setting.
-func Exploration(s protocol.Setting) (protocol.Setting, protocol.ExploreOptions, error) {
+// CutBounds returns a setting without the knobs crashes and losses, and their values as the bounds of an exploration.
+func CutBounds(s protocol.Setting) (protocol.Setting, protocol.ExploreOptions, error) {
 	var o protocol.ExploreOptions
 	s.Knobs = maps.Clone(s.Knobs)
 	for name, bound := range map[string]*int{"crashes": &o.Crashes, "losses": &o.Losses} {

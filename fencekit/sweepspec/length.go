@@ -11,8 +11,8 @@ import (
 
 var length = lazyregexp.New(`^([0-9]+(?:\.[0-9]+)?)(in|cm|mm|pt)$`)
 
-// Length reads the width or height of a picture: a number with its unit, such as 3.5in.
-func Length(text string) (font.Length, error) {
+// ParseLength parses the width or height of a picture: a number with its unit, such as 3.5in.
+func ParseLength(text string) (font.Length, error) {
 	m := length.FindStringSubmatch(text)
 	if m == nil {
 		return 0, errors.New("must be a length with its unit, such as 3.5in")

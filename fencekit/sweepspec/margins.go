@@ -38,9 +38,9 @@ func roundMargins(length time.Duration, steps int) (margins []time.Duration) {
 	}
 }
 
-// ScaledMargins converts default margins, which are chosen for the default lease, to the same shares of another lease.
+// ScaleMargins converts default margins, which are chosen for the default lease, to the same shares of another lease.
 // It rounds them to three digits.
-func ScaledMargins(margins []time.Duration, length time.Duration) []time.Duration {
+func ScaleMargins(margins []time.Duration, length time.Duration) []time.Duration {
 	usual := lease.Default().Lease
 	if length == usual {
 		return margins

@@ -30,11 +30,11 @@ type Record struct {
 }
 
 // Members returns the members of the record's JSON object.
-func (r Record) Members() []jsonobject.Member { return membersOf(encode(r)) }
+func (r Record) Members() []jsonobject.Member { return decodeMembers(encode(r)) }
 
 func encode(value any) string { return string(frame.Must(jsonio.Marshal(value))) }
 
-func membersOf(object string) (members []jsonobject.Member) {
+func decodeMembers(object string) (members []jsonobject.Member) {
 	for key, value := range jsonobject.Members(object) {
 		members = append(members, jsonobject.Member{Key: key, Value: value})
 	}
@@ -100,10 +100,10 @@ func (s *valueSet) split() (fixed, varied json.RawMessage) {
 			several = append(several, jsonobject.Member{Key: name, Value: encode(list)})
 		}
 	}
-	return objectOf(one), objectOf(several)
+	return encodeObject(one), encodeObject(several)
 }
 
-func objectOf(members []jsonobject.Member) json.RawMessage {
+func encodeObject(members []jsonobject.Member) json.RawMessage {
 	if members == nil {
 		return nil
 	}

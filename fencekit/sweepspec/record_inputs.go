@@ -24,22 +24,22 @@ func NewInput(path string, digest infile.Digest) Input {
 	return in
 }
 
-// Inputs returns the files that a command has read since its guard was made.
-func Inputs(g *infile.Guard) (inputs []Input) {
+// ListInputs returns the files that a command has read since its guard was made.
+func ListInputs(g *infile.Guard) (inputs []Input) {
 	for name, digest := range g.Digests() {
 		inputs = append(inputs, NewInput(name, digest))
 	}
 	return sliceutil.Distinct(inputs)
 }
 
-// WithInputs adds the member "inputs" to a JSON object, which may be "", unless there are no inputs.
-func WithInputs(object string, inputs []Input) string {
+// AddInputs adds the member "inputs" to a JSON object, which may be "", unless there are no inputs.
+func AddInputs(object string, inputs []Input) string {
 	if inputs == nil {
 		return object
 	}
 	var members []jsonobject.Member
 	if jsonobject.Valid(object) {
-		members = membersOf(object)
+		members = decodeMembers(object)
 	}
 	return jsonobject.Join(append(members, Record{Inputs: inputs}.Members()...))
 }

@@ -19,7 +19,7 @@ import (
 // varied none. The leading columns of rows, its result, say which values ran. rows may be empty.
 func RecordExperiment(e *fencekit.Experiment, rows frame.Frame) Record {
 	s := newValueSet()
-	s.addAll(encode(asRun(e)))
+	s.addAll(encode(paramsAsRun(e)))
 	s.replaceFromColumns(rows)
 	return s.leaseRecord(e, rows)
 }
@@ -34,7 +34,7 @@ func RecordGrid(combinations []fencekit.Experiment, rows frame.Frame) Record {
 		for _, a := range parameters {
 			if key := [2]string{a.Name, a.Get(p)}; !seen[key] {
 				seen[key] = true
-				s.add(a.Name, jsonOf(a, p))
+				s.add(a.Name, encodeParameter(a, p))
 			}
 		}
 	}
@@ -46,13 +46,13 @@ func RecordGrid(combinations []fencekit.Experiment, rows frame.Frame) Record {
 		warmUps = append(warmUps, encode(combinations[i].WarmUp().String()))
 	}
 	s.replace("warm-up", sliceutil.Distinct(warmUps)...)
-	s.dropUnstored(membersOf(encode(asRun(&combinations[0]))))
+	s.dropUnstored(decodeMembers(encode(paramsAsRun(&combinations[0]))))
 	return s.leaseRecord(&combinations[0], rows)
 }
 
-// asRun returns the parameters of an experiment with the warm-up that it uses. The default stays, and so is omitted, if
-// it gives none.
-func asRun(e *fencekit.Experiment) *lease.Params {
+// paramsAsRun returns the parameters of an experiment with the warm-up that it uses. If it uses none, the default
+// stays, so that the record omits it.
+func paramsAsRun(e *fencekit.Experiment) *lease.Params {
 	p := e.Params
 	if used := e.WarmUp(); used > 0 || p.ChosenWarmUp() > 0 {
 		p.WarmUp = used
@@ -71,8 +71,8 @@ func (s *valueSet) dropUnstored(stored []jsonobject.Member) {
 	}
 }
 
-// jsonOf returns the value of a parameter as [lease.Params] stores it.
-func jsonOf(a fencekit.Parameter, p *lease.Params) string {
+// encodeParameter returns the value of a parameter as [lease.Params] stores it.
+func encodeParameter(a fencekit.Parameter, p *lease.Params) string {
 	for name, value := range jsonobject.Members(encode(p)) {
 		if name == a.Name {
 			return value
@@ -81,8 +81,8 @@ func jsonOf(a fencekit.Parameter, p *lease.Params) string {
 	return encode(a.Get(p))
 }
 
-// leaseRecord takes the postures and the trials from the rows if they have them: a margin sweep skips some postures,
-// and with a precision e.Trials is only an upper limit.
+// leaseRecord returns the record of the values in s. It takes the postures and the trials from the rows if they have
+// them: a margin sweep skips some postures, and with a precision e.Trials is only an upper limit.
 func (s *valueSet) leaseRecord(e *fencekit.Experiment, rows frame.Frame) Record {
 	r := Record{Postures: distinctTexts(rows, "posture")}
 	if r.Postures == nil {
@@ -119,7 +119,7 @@ func (s *valueSet) replaceFromColumns(rows frame.Frame) (found bool) {
 		}
 		var values []string
 		for _, cell := range distinctTexts(rows, column) {
-			values = append(values, jsonOfCell(parameters[i], column, cell))
+			values = append(values, encodeCell(parameters[i], column, cell))
 		}
 		s.replace(parameters[i].Name, values...)
 		found = true
@@ -127,8 +127,8 @@ func (s *valueSet) replaceFromColumns(rows frame.Frame) (found bool) {
 	return found
 }
 
-// jsonOfCell returns a cell of a parameter's column as [lease.Params] stores its value.
-func jsonOfCell(a fencekit.Parameter, column, cell string) string {
+// encodeCell returns a cell of a parameter's column as [lease.Params] stores its value.
+func encodeCell(a fencekit.Parameter, column, cell string) string {
 	if ms, err := strconv.ParseFloat(cell, 64); err == nil && column == a.Name+"_ms" {
 		return encode(time.Duration(math.Round(ms * 1e6)).String())
 	}
@@ -136,7 +136,7 @@ func jsonOfCell(a fencekit.Parameter, column, cell string) string {
 	if isRecording(cell) || a.Set(&p, cell) != nil { // a recording may be gone, or take long to read
 		return encode(cell)
 	}
-	return jsonOf(a, &p)
+	return encodeParameter(a, &p)
 }
 
 func isRecording(distribution string) bool { return strings.Contains(distribution, "file(") }

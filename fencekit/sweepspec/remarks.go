@@ -21,7 +21,7 @@ func (r *Reader) FindIdle(sets []string) (texts []string) {
 		if !r.Gives(a.Name) && !isForgotten {
 			continue
 		}
-		if why := whyIdle(a, experiments, sets); why != "" {
+		if why := explainIdle(a, experiments, sets); why != "" {
 			texts = append(texts, a.Name+" has no effect"+why)
 		}
 	}
@@ -32,13 +32,13 @@ func (r *Reader) FindIdle(sets []string) (texts []string) {
 	return texts
 }
 
-// whyIdle says why a parameter decides nothing in any of the experiments, or returns "".
-func whyIdle(a fencekit.Parameter, experiments []fencekit.Experiment, sets []string) string {
+// explainIdle returns the reason why a parameter has no effect in any of the experiments, or "" if it may have one.
+func explainIdle(a fencekit.Parameter, experiments []fencekit.Experiment, sets []string) string {
 	var reasons, deciding []string
 	for i := range experiments {
 		why, by := a.Idle(&experiments[i].Params)
 		if by == "" || slices.Contains(sets, by) {
-			return unchecked(a, experiments)
+			return explainUnchecked(a, experiments)
 		}
 		if lease.SwitchesFaults(by) && a.Name == "clock" { // it describes the client, and asks for no fault
 			return ""
@@ -51,8 +51,8 @@ func whyIdle(a fencekit.Parameter, experiments []fencekit.Experiment, sets []str
 	return " at any of the values of " + strings.Join(sliceutil.Distinct(deciding), " and ")
 }
 
-// unchecked is like whyIdle, for the parameters that act only through the expiry check.
-func unchecked(a fencekit.Parameter, experiments []fencekit.Experiment) string {
+// explainUnchecked is like explainIdle, for the parameters that act only through the expiry check.
+func explainUnchecked(a fencekit.Parameter, experiments []fencekit.Experiment) string {
 	onlyForChecks := []string{"margin", "step", "step-every", "drift", "clock"}
 	if !slices.Contains(onlyForChecks, a.Name) || slices.ContainsFunc(experiments, MayCheck) {
 		return ""
@@ -72,5 +72,5 @@ func IsIdle(a fencekit.Parameter, experiments []fencekit.Experiment, mayBeRead b
 	if a.Name != "clock" && !slices.ContainsFunc(experiments, isOn) {
 		return true
 	}
-	return !mayBeRead && whyIdle(a, experiments, nil) != ""
+	return !mayBeRead && explainIdle(a, experiments, nil) != ""
 }

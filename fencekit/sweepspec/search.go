@@ -25,15 +25,15 @@ func searchNames(f *protocol.Family) []string {
 
 // ReadSearch parses the arguments of study.Explore.
 func ReadSearch(f *protocol.Family, args []string) (Search, error) {
-	s := Search{Algorithms: explorable(f, false), Setting: protocol.Setting{N: Processes, Seed: 1}}
-	words, err := cut(args, searchNames(f), map[string]string{"algorithms": "algorithm"})
+	s := Search{Algorithms: listExplorable(f, false), Setting: protocol.Setting{N: Processes, Seed: 1}}
+	words, err := parseWords(args, searchNames(f), map[string]string{"algorithms": "algorithm"})
 	if err != nil {
 		return s, err
 	}
 	for _, w := range words {
 		switch {
 		case w.name == "algorithm" && w.list == "all":
-			s.Algorithms = explorable(f, true)
+			s.Algorithms = listExplorable(f, true)
 		case w.name == "algorithm":
 			s.Algorithms = sliceutil.Map(split(w.list), strings.TrimSpace)
 		case w.name == "n":
@@ -49,13 +49,14 @@ func ReadSearch(f *protocol.Family, args []string) (Search, error) {
 		return s, fmt.Errorf("the algorithms of %s depend on timing, which an exploration ignores; use SweepFamily",
 			f.Name)
 	}
-	if s.Setting, s.Options, err = Exploration(s.Setting); err != nil {
+	if s.Setting, s.Options, err = CutBounds(s.Setting); err != nil {
 		return s, err
 	}
-	return s, once("algorithm", s.Algorithms)
+	return s, checkDistinct("algorithm", s.Algorithms)
 }
 
-func explorable(f *protocol.Family, withTwins bool) (names []string) {
+// listExplorable returns the names of the algorithms that do not depend on timing.
+func listExplorable(f *protocol.Family, withTwins bool) (names []string) {
 	for _, a := range f.Algorithms {
 		if !a.Timed && (withTwins || !a.Twin) {
 			names = append(names, a.Name)

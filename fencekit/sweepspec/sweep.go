@@ -16,11 +16,11 @@ import (
 	"fence/internal/usererr"
 )
 
-// word is name=values.
+// A word is an argument of the form name=list.
 type word struct{ name, list string }
 
-// cut takes words apart. Each name must be known, and come once.
-func cut(texts, known []string, aliases map[string]string) (all []word, err error) {
+// parseWords splits each argument into its name and its list. Each name must be known, and appear once.
+func parseWords(texts, known []string, aliases map[string]string) (all []word, err error) {
 	for _, text := range texts {
 		name, list, ok := strings.Cut(text, "=")
 		w := word{strings.TrimSpace(name), strings.TrimSpace(list)}
@@ -57,7 +57,7 @@ type Own struct {
 	Params   []string
 }
 
-// GridNames returns the names that the words of any sweep of the lease model can set.
+// GridNames returns the names that [ReadGrid] accepts.
 func GridNames() []string {
 	names := sliceutil.Map(fencekit.Parameters(), func(a fencekit.Parameter) string { return a.Name })
 	return append(names, "trials", "seed", "postures", "params", "versus", "precision", "rows", "end", "sampling")
@@ -78,8 +78,8 @@ func DefaultTrials(e *fencekit.Experiment, opt fencekit.GridOptions) int {
 	return e.Trials
 }
 
-// ReadGrid reads words that are the flags of fence grid without their dashes. Every file that the sweep depends on is
-// opened by open.
+// ReadGrid reads the arguments of a sweep of the lease model. Each is a flag of fence grid without its dashes. Every
+// file that the sweep depends on is opened by open.
 func ReadGrid(texts []string, open fencekit.Opener) (Grid, error) {
 	return ReadGridOf(fencekit.New(), Own{}, texts, open)
 }
@@ -92,11 +92,11 @@ func ReadGridOf(e fencekit.Experiment, own Own, texts []string, open fencekit.Op
 			g.Experiment.Postures = append(g.Experiment.Postures, p)
 		}
 	}
-	words, err := cut(texts, append(GridNames(), own.Params...), map[string]string{"posture": "postures"})
+	words, err := parseWords(texts, append(GridNames(), own.Params...), map[string]string{"posture": "postures"})
 	if err != nil {
 		return g, err
 	}
-	for _, w := range words { // the file comes first, wherever it stands
+	for _, w := range words { // the file comes first, wherever it is listed
 		if w.name == "params" {
 			if err := g.ReadFile(w.list, open); err != nil {
 				return g, fmt.Errorf("params: %w", err)
@@ -141,10 +141,10 @@ func (g *Grid) read(w word, open fencekit.Opener) (err error) {
 		return nil
 	case "versus":
 		g.Options.Versus = w.list
-		return NotEmpty(w.name, w.list)
+		return CheckNotEmpty(w.name, w.list)
 	case "precision":
 		g.Options.Precision = w.list
-		return NotEmpty(w.name, w.list)
+		return CheckNotEmpty(w.name, w.list)
 	case "rows":
 		g.Options.EachTrial = w.list == "trials"
 		if !g.Options.EachTrial && w.list != "means" {
@@ -156,13 +156,13 @@ func (g *Grid) read(w word, open fencekit.Opener) (err error) {
 	case "end":
 		return e.Set(w.name, w.list)
 	case "postures":
-		e.Postures, err = g.postures(w.list)
+		e.Postures, err = g.parsePostures(w.list)
 		return err
 	case "trials":
-		e.Trials, err = count(w)
+		e.Trials, err = parseCount(w)
 		return err
 	case "seed":
-		x, err := Axis(w.name, w.list)
+		x, err := ParseAxis(w.name, w.list)
 		if err != nil {
 			return err
 		}
@@ -174,9 +174,9 @@ func (g *Grid) read(w word, open fencekit.Opener) (err error) {
 	}
 	x := fencekit.Axis{Name: w.name}
 	if slices.Contains(g.own.Params, w.name) {
-		x.Values, err = Knob(w.name, w.list)
+		x.Values, err = ParseKnob(w.name, w.list)
 	} else if _, err = fencekit.LookupParameter(w.name); err == nil {
-		x, err = Axis(w.name, w.list)
+		x, err = ParseAxis(w.name, w.list)
 	}
 	if err != nil {
 		return err
@@ -193,15 +193,15 @@ func (g *Grid) read(w word, open fencekit.Opener) (err error) {
 	return nil
 }
 
-// postures is like [lease.ParsePostures], but also knows the user's postures.
-func (g *Grid) postures(list string) ([]lease.Posture, error) {
+// parsePostures is like [lease.ParsePostures], but also knows the user's postures.
+func (g *Grid) parsePostures(list string) ([]lease.Posture, error) {
 	all := append(lease.Postures(), g.own.Postures...)
 	return usererr.ChooseList("", "posture", all, func(p lease.Posture) string { return p.Name }, list)
 }
 
-// NotEmpty returns an error if the argument versus or precision has an empty value. The engine would silently ignore
-// such an argument.
-func NotEmpty(name, value string) error {
+// CheckNotEmpty returns an error if the argument versus or precision has an empty value. The engine would silently
+// ignore such an argument.
+func CheckNotEmpty(name, value string) error {
 	if value != "" {
 		return nil
 	}
@@ -212,7 +212,7 @@ func NotEmpty(name, value string) error {
 	return fmt.Errorf("%s needs a value, such as %s", name, example)
 }
 
-func count(w word) (int, error) {
+func parseCount(w word) (int, error) {
 	n, err := strconv.Atoi(w.list)
 	if err != nil || n < 1 {
 		return 0, fmt.Errorf("%s = %q: must be a single whole number, 1 or more", w.name, w.list)
@@ -220,13 +220,13 @@ func count(w word) (int, error) {
 	return n, nil
 }
 
-// Costs is what the words of a sweep of a family say.
+// Costs is a sweep of a family, as read from its arguments.
 type Costs struct {
 	Options protocol.CostOptions
 	Varied  []string // the knobs with several values
 	Set     []string // the others, each as its name and its value
 	Remarks []string // which algorithms are skipped
-	Assumed []string // in reading files
+	Assumed []string // what was assumed in reading files
 }
 
 // CostsNames returns the names that [ReadCosts] accepts for a family.
@@ -235,10 +235,10 @@ func CostsNames(f *protocol.Family) []string {
 	return append([]string{"algorithm", "n", "runs", "seed", "rows", "versus"}, knobs...)
 }
 
-// ReadCosts reads words that are the knobs of a family and the flags of fence costs without their dashes. Every file
-// that the sweep depends on is opened by open.
+// ReadCosts reads the arguments of a sweep of a family. Each is a knob, or a flag of fence costs without its dashes.
+// Every file that the sweep depends on is opened by open.
 func ReadCosts(f *protocol.Family, texts []string, open fencekit.Opener) (c Costs, err error) {
-	words, err := cut(texts, CostsNames(f), map[string]string{"algorithms": "algorithm"})
+	words, err := parseWords(texts, CostsNames(f), map[string]string{"algorithms": "algorithm"})
 	if err != nil {
 		return c, err
 	}
@@ -254,15 +254,16 @@ func ReadCosts(f *protocol.Family, texts []string, open fencekit.Opener) (c Cost
 			if !named {
 				o.Algorithms = f.AlgorithmNames()
 			}
-			err = once(w.name, o.Algorithms)
+			err = checkDistinct(w.name, o.Algorithms)
 		case "n":
-			if o.Settings, err = Sizes(w.list); err == nil {
-				err = once(w.name, sliceutil.Map(o.Settings, func(s protocol.Setting) string { return strconv.Itoa(s.N) }))
+			if o.Settings, err = ParseSizes(w.list); err == nil {
+				sizes := sliceutil.Map(o.Settings, func(s protocol.Setting) string { return strconv.Itoa(s.N) })
+				err = checkDistinct(w.name, sizes)
 			}
 		case "versus":
-			o.Versus, err = w.list, NotEmpty(w.name, w.list)
+			o.Versus, err = w.list, CheckNotEmpty(w.name, w.list)
 		case "runs":
-			o.Runs, err = count(w)
+			o.Runs, err = parseCount(w)
 		case "seed":
 			seed = w.list
 		case "rows":
@@ -275,7 +276,7 @@ func ReadCosts(f *protocol.Family, texts []string, open fencekit.Opener) (c Cost
 		}
 	}
 	o.SeedIsFirst = true
-	if o.Seed, err = PositiveSeed(seed, o.Runs); err != nil {
+	if o.Seed, err = ParsePositiveSeed(seed, o.Runs); err != nil {
 		return c, err
 	}
 	if o.Settings == nil {
@@ -312,13 +313,13 @@ func SetRows(o *protocol.CostOptions, rows string) error {
 	return nil
 }
 
-// Runs is how many runs of a family make a row where words do not say.
+// Runs is the default number of runs for each row of a sweep of a family.
 const Runs = 20
 
-// read gives every setting each value of a knob.
+// read combines every setting with each value of a knob.
 func (c *Costs) read(w word, open fencekit.Opener) error {
-	values, err := Knob(w.name, w.list)
-	if err := errors.Join(err, once(w.name, values)); err != nil {
+	values, err := ParseKnob(w.name, w.list)
+	if err := errors.Join(err, checkDistinct(w.name, values)); err != nil {
 		return err
 	}
 	if len(values) > fencekit.MaxGrid/len(c.Options.Settings) {
@@ -337,8 +338,8 @@ func (c *Costs) read(w word, open fencekit.Opener) error {
 	return nil
 }
 
-// once is an error if a value comes twice, which would give two rows that nothing tells apart.
-func once(name string, values []string) error {
+// checkDistinct returns an error if a value appears twice, which would give two rows with the same label.
+func checkDistinct(name string, values []string) error {
 	seen := map[string]bool{}
 	for _, v := range values {
 		if seen[v] {

@@ -1,6 +1,11 @@
-// Package sweepspec parses the user's description of a sweep: lists, ranges, sizes and parameter files. The command line
-// and package study share it, so that both accept the same syntax. Whether the values can be run is checked later, by
-// the engine.
+// Package sweepspec reads what a user writes about a sweep, and records what ran. The commands and package study share
+// it, so that both accept the same syntax. It has three parts:
+//
+//   - Arguments. A [Reader] applies a parameter file, values, expressions and axes to the lease model. [ReadGrid],
+//     [ReadCosts] and [ReadSearch] read arguments of the form name=values. The defaults for margins and trials are here
+//     too.
+//   - Columns and cells. [FindColumn], [MatchRows] and [ParseCondition] interpret a user's words for them.
+//   - Records. A [Record] holds the parameters and input files of a result, for its stored origin.
 package sweepspec
 
 import (
@@ -14,27 +19,28 @@ import (
 	"fence/internal/usererr"
 )
 
-// Axis reads the values of a parameter: a list, whose items may be ranges.
-func Axis(name, list string) (fencekit.Axis, error) {
+// ParseAxis parses the values of a parameter: a list, whose items may be ranges.
+func ParseAxis(name, list string) (fencekit.Axis, error) {
 	if name == "seed" {
-		seeds, err := seedsIn(list)
+		seeds, err := parseSeeds(list)
 		return fencekit.Axis{Name: name, Values: seeds}, err
 	}
-	values, err := each(list, func(item string) ([]string, error) { return Like(name, name, item) })
+	values, err := expandList(list, func(item string) ([]string, error) { return ExpandRange(name, name, item) })
 	return fencekit.Axis{Name: name, Values: values}, err
 }
 
-// Knob reads the values of a knob as Axis does. Values that contain commas are in square brackets: [P1,P2],[P2,P1].
-func Knob(name, list string) ([]string, error) {
+// ParseKnob is like [ParseAxis] for a knob. Values that contain commas are in square brackets: [P1,P2],[P2,P1].
+func ParseKnob(name, list string) ([]string, error) {
 	if strings.HasPrefix(list, "[") && strings.HasSuffix(list, "]") {
 		return strings.Split(list[1:len(list)-1], "],["), nil
 	}
-	return each(list, func(item string) ([]string, error) { return Steps(name, strings.TrimSpace(item)) })
+	return expandList(list, func(item string) ([]string, error) { return ExpandKnob(name, strings.TrimSpace(item)) })
 }
 
-func each(list string, spelledOut func(item string) ([]string, error)) (all []string, err error) {
+// expandList returns the values of all items of a list.
+func expandList(list string, expand func(item string) ([]string, error)) (all []string, err error) {
 	for _, item := range split(list) {
-		values, err := spelledOut(item)
+		values, err := expand(item)
 		if err != nil {
 			return nil, err
 		}
@@ -43,7 +49,7 @@ func each(list string, spelledOut func(item string) ([]string, error)) (all []st
 	return all, nil
 }
 
-// split splits a list at the commas that stand outside parentheses.
+// split splits a list at the commas outside parentheses.
 func split(list string) (out []string) {
 	depth, from, inQuotes := 0, 0, false
 	for i, c := range list {
@@ -63,10 +69,10 @@ func split(list string) (out []string) {
 	return append(out, list[from:])
 }
 
-// Like returns the values of an item: those of a range of the given parameter, or the item itself. A range of whole
-// numbers needs no step. Errors use name. An item with parentheses is a distribution, whose file names may contain dots
-// and slashes.
-func Like(parameter, name, item string) ([]string, error) {
+// ExpandRange returns the values of a range of the given parameter, or the item itself if it is no range. A range of
+// whole numbers needs no step. Errors use name. An item with parentheses is a distribution, whose file names may
+// contain dots and slashes.
+func ExpandRange(parameter, name, item string) ([]string, error) {
 	from, rest, isRange := strings.Cut(item, "..")
 	if !isRange || strings.Contains(item, "(") {
 		return []string{item}, nil
@@ -91,30 +97,30 @@ func Like(parameter, name, item string) ([]string, error) {
 	return x.Values, err
 }
 
-// Steps returns the values that one value of a knob stands for: those of a range of numbers or durations, or itself.
-func Steps(name, item string) ([]string, error) {
+// ExpandKnob is like [ExpandRange] for a knob, whose range may be of numbers or of durations.
+func ExpandKnob(name, item string) ([]string, error) {
 	from, rest, _ := strings.Cut(item, "..")
 	_, step, _ := strings.Cut(rest, "/")
 	number := func(text string) bool { _, err := strconv.ParseFloat(text, 64); return err == nil }
 	switch {
 	case number(from) && (number(step) || !duration.Valid(step)):
-		return Like("drift", name, item)
+		return ExpandRange("drift", name, item)
 	case duration.Valid(from):
-		return Like("margin", name, item)
+		return ExpandRange("margin", name, item)
 	}
 	return []string{item}, nil
 }
 
-// MostProcesses is how many processes words may give an algorithm, and Processes how many it has where they give none.
+// MostProcesses is the largest number of processes that a user may ask for, and Processes is the default.
 const MostProcesses, Processes = 1000, 3
 
-// Sizes reads numbers of processes: a list, whose items may be ranges, with a step or without.
-func Sizes(list string) (all []protocol.Setting, err error) {
-	texts, err := each(list, func(item string) ([]string, error) {
+// ParseSizes parses numbers of processes: a list, whose items may be ranges with an optional step.
+func ParseSizes(list string) (all []protocol.Setting, err error) {
+	texts, err := expandList(list, func(item string) ([]string, error) {
 		if strings.Contains(item, "..") && !strings.Contains(item, "/") {
 			item += "/1"
 		}
-		return Steps("n", strings.TrimSpace(item))
+		return ExpandKnob("n", strings.TrimSpace(item))
 	})
 	for _, text := range texts {
 		n, bad := strconv.Atoi(text)

@@ -10,17 +10,17 @@ import (
 	"fence/fencekit/election"
 )
 
-func ExampleAxis() {
-	x, err := Axis("pause", "1s..2s/500ms,mix(0.5:uniform(1s,2s),0.5:3s)")
+func ExampleParseAxis() {
+	x, err := ParseAxis("pause", "1s..2s/500ms,mix(0.5:uniform(1s,2s),0.5:3s)")
 	fmt.Printf("%q %v\n", x.Values, err)
 	// Output: ["1s" "1.5s" "2s" "mix(0.5:uniform(1s,2s),0.5:3s)"] <nil>
 }
 
 func TestOnlyARangeOfWholeNumbersNeedsNoStep(t *testing.T) {
-	if x, err := Axis("clients", "2..4"); err != nil || strings.Join(x.Values, ",") != "2,3,4" {
+	if x, err := ParseAxis("clients", "2..4"); err != nil || strings.Join(x.Values, ",") != "2,3,4" {
 		t.Errorf("got %v, %v", x.Values, err)
 	}
-	if _, err := Axis("pause-p", "0..1"); err == nil {
+	if _, err := ParseAxis("pause-p", "0..1"); err == nil {
 		t.Error("a range of probabilities without a step is accepted")
 	}
 }
@@ -38,7 +38,7 @@ func TestValuesOfKnobs(t *testing.T) {
 			"the steps reach 0.9 and miss the end of the range, 1",
 		"r(x) w(y); r(y) w(x),..": "r(x) w(y); r(y) w(x)|..",
 	} {
-		values, err := Knob("x", list)
+		values, err := ParseKnob("x", list)
 		if got := strings.Join(values, "|"); err == nil && got != want || err != nil && err.Error() != want {
 			t.Errorf("%s: got %s, %v, want %s", list, got, err, want)
 		}
@@ -47,7 +47,7 @@ func TestValuesOfKnobs(t *testing.T) {
 
 func TestSizes(t *testing.T) {
 	for list, want := range map[string]string{"2,4..6": "2456", "2..8/3": "258", "0": "", "3..2": "", "2..1001": "", "1..2/0.5": "", "": ""} {
-		all, err := Sizes(list)
+		all, err := ParseSizes(list)
 		got := ""
 		for _, s := range all {
 			got += fmt.Sprint(s.N)

@@ -29,7 +29,7 @@ func union(values []time.Duration, more ...time.Duration) []time.Duration {
 
 // pageValues returns the values of a parameter that the page shows for a section. Its margins are round.
 func pageValues(section, parameter string, length time.Duration) []time.Duration {
-	values := sweepspec.ScaledMargins(unscaled[section][parameter], length)
+	values := sweepspec.ScaleMargins(unscaled[section][parameter], length)
 	if parameter != "margin" {
 		return values
 	}

@@ -41,6 +41,6 @@ func FromLog(l *trace.Log) PictureOrigin {
 	return func(a *App) (plots.Origin, error) {
 		return plots.Origin{Program: trace.Program, Command: a.CommandLine(),
 			Seed:   strconv.FormatUint(l.Header.Seed, 10),
-			Params: cmp.Or(sweepspec.WithInputs(string(l.Header.Params), a.InputFiles()), "{}")}, nil
+			Params: cmp.Or(sweepspec.AddInputs(string(l.Header.Params), a.InputFiles()), "{}")}, nil
 	}
 }

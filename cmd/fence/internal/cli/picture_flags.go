@@ -135,7 +135,7 @@ func (l *look) length(name string, least float64) (vg.Length, error) {
 	if name == "width" {
 		words = "single, double or "
 	}
-	d, err := sweepspec.Length(text)
+	d, err := sweepspec.ParseLength(text)
 	if err != nil {
 		return 0, fmt.Errorf("%s = %q: must be %sa length with its unit, such as 5in, 12cm, 120mm or 360pt", name, text,
 			words)

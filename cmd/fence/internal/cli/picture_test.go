@@ -148,7 +148,7 @@ func TestLengthsOfPictures(t *testing.T) {
 		"": -1, "5": -1, "in": -1, "5 in": -1, "-5in": -1, "5IN": -1, ".5in": -1, "1e3in": -1, "5px": -1, "NaNin": -1,
 		"5in ": -1,
 	} {
-		got, err := sweepspec.Length(text)
+		got, err := sweepspec.ParseLength(text)
 		if near := got-want < 1e-9 && want-got < 1e-9; (err != nil) != (want < 0) || err == nil && !near {
 			t.Errorf("%q: got %v, %v, want %v", text, got, err, want)
 		}
@@ -161,7 +161,7 @@ func FuzzReadLength(f *testing.F) {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		d, err := sweepspec.Length(text)
+		d, err := sweepspec.ParseLength(text)
 		if err != nil {
 			return
 		}

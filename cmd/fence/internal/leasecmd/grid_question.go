@@ -50,9 +50,9 @@ func (q *question) options() fencekit.GridOptions {
 func (q *question) check(heatColumn string) error {
 	switch {
 	case slices.Contains(q.versus, ""):
-		return sweepspec.NotEmpty("versus", "")
+		return sweepspec.CheckNotEmpty("versus", "")
 	case slices.Contains(q.precisions, ""):
-		return sweepspec.NotEmpty("precision", "")
+		return sweepspec.CheckNotEmpty("precision", "")
 	case len(q.versus) > 1:
 		return fmt.Errorf("--versus is given more than once (%s), but a grid has one baseline; keep one of them",
 			strings.Join(q.versus, ", "))
