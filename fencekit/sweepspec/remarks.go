@@ -9,35 +9,36 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// Idle returns a caveat for each given parameter that decides nothing in any of the experiments, as the text for
-// [evidence.AsCaveats]. A parameter that depends on one that a command sets by itself is taken to count.
-func Idle(experiments []fencekit.Experiment, given func(string) bool, sets []string) (texts []string) {
+// FindIdle returns a caveat for each given parameter that has no effect in any combination, as a text for
+// evidence.AsCaveats. sets names the parameters that the caller will set itself; one that depends on them is not idle.
+func (r *Reader) FindIdle(sets []string) (texts []string) {
+	experiments := r.Combinations
 	for _, a := range fencekit.Parameters() {
 		p := &experiments[0].Params
 		_, by := a.Idle(p)
 		// A file that also has the switch keeps the setting in reserve, as those of --print-params do.
-		isForgotten := p.IsFiled(a.Name) && lease.SwitchesFaults(by) && !p.IsFiled(by) && !given(by)
-		if !given(a.Name) && !isForgotten {
+		isForgotten := p.IsFiled(a.Name) && lease.SwitchesFaults(by) && !p.IsFiled(by) && !r.Gives(by)
+		if !r.Gives(a.Name) && !isForgotten {
 			continue
 		}
-		if why := whyIdle(a, experiments, sets); why != "" {
+		if why := explainIdle(a, experiments, sets); why != "" {
 			texts = append(texts, a.Name+" has no effect"+why)
 		}
 	}
 	hasNoRate := func(e fencekit.Experiment) bool { return e.Params.PauseRate == 0 }
-	if given("pause-p") && !slices.ContainsFunc(experiments, hasNoRate) {
+	if r.Gives("pause-p") && !slices.ContainsFunc(experiments, hasNoRate) {
 		texts = append(texts, "pause-p has no effect: pause-rate overrides it\nset pause-rate to 0 to use pause-p")
 	}
 	return texts
 }
 
-// whyIdle says why a parameter decides nothing in any of the experiments, or returns "".
-func whyIdle(a fencekit.Parameter, experiments []fencekit.Experiment, sets []string) string {
+// explainIdle returns the reason why a parameter has no effect in any of the experiments, or "" if it may have one.
+func explainIdle(a fencekit.Parameter, experiments []fencekit.Experiment, sets []string) string {
 	var reasons, deciding []string
 	for i := range experiments {
 		why, by := a.Idle(&experiments[i].Params)
 		if by == "" || slices.Contains(sets, by) {
-			return unchecked(a, experiments)
+			return explainUnchecked(a, experiments)
 		}
 		if lease.SwitchesFaults(by) && a.Name == "clock" { // it describes the client, and asks for no fault
 			return ""
@@ -50,8 +51,8 @@ func whyIdle(a fencekit.Parameter, experiments []fencekit.Experiment, sets []str
 	return " at any of the values of " + strings.Join(sliceutil.Distinct(deciding), " and ")
 }
 
-// unchecked is like whyIdle, for the parameters that act only through the expiry check.
-func unchecked(a fencekit.Parameter, experiments []fencekit.Experiment) string {
+// explainUnchecked is like explainIdle, for the parameters that act only through the expiry check.
+func explainUnchecked(a fencekit.Parameter, experiments []fencekit.Experiment) string {
 	onlyForChecks := []string{"margin", "step", "step-every", "drift", "clock"}
 	if !slices.Contains(onlyForChecks, a.Name) || slices.ContainsFunc(experiments, MayCheck) {
 		return ""
@@ -71,5 +72,5 @@ func IsIdle(a fencekit.Parameter, experiments []fencekit.Experiment, mayBeRead b
 	if a.Name != "clock" && !slices.ContainsFunc(experiments, isOn) {
 		return true
 	}
-	return !mayBeRead && whyIdle(a, experiments, nil) != ""
+	return !mayBeRead && explainIdle(a, experiments, nil) != ""
 }

@@ -16,11 +16,11 @@ import (
 	"fence/internal/usererr"
 )
 
-// word is name=values.
+// A word is an argument of the form name=list.
 type word struct{ name, list string }
 
-// cut takes words apart. Each name must be known, and come once.
-func cut(texts, known []string, aliases map[string]string) (all []word, err error) {
+// parseWords splits each argument into its name and its list. Each name must be known, and appear once.
+func parseWords(texts, known []string, aliases map[string]string) (all []word, err error) {
 	for _, text := range texts {
 		name, list, ok := strings.Cut(text, "=")
 		w := word{strings.TrimSpace(name), strings.TrimSpace(list)}
@@ -41,18 +41,14 @@ func cut(texts, known []string, aliases map[string]string) (all []word, err erro
 	return all, nil
 }
 
-// Grid is what the words of a sweep of the lease model say.
+// A Grid is a sweep of the lease model, as read from its arguments.
 type Grid struct {
-	Experiment   fencekit.Experiment
-	Axes         []fencekit.Axis // none if nothing varies
-	Options      fencekit.GridOptions
-	Combinations []fencekit.Experiment
-	Idle         []string // see [Idle]
-	Remarks      []string // what was assumed
+	Reader
+	Options fencekit.GridOptions
+	Idle    []string // see [Reader.FindIdle]
 
-	own      Own
-	seed     string // it is read last, since its meaning depends on the trials
-	computed []word // the values that are set last, since they may use the others
+	own  Own
+	seed string // it is read last, since its meaning depends on the trials
 }
 
 // Own holds the user's additions to the lease model.
@@ -61,7 +57,7 @@ type Own struct {
 	Params   []string
 }
 
-// GridNames returns the names that the words of any sweep of the lease model can set.
+// GridNames returns the names that [ReadGrid] accepts.
 func GridNames() []string {
 	names := sliceutil.Map(fencekit.Parameters(), func(a fencekit.Parameter) string { return a.Name })
 	return append(names, "trials", "seed", "postures", "params", "versus", "precision", "rows", "end", "sampling")
@@ -82,100 +78,73 @@ func DefaultTrials(e *fencekit.Experiment, opt fencekit.GridOptions) int {
 	return e.Trials
 }
 
-// ReadGrid reads words that are the flags of fence grid without their dashes. Every file that the sweep depends on is
-// opened by open.
+// ReadGrid reads the arguments of a sweep of the lease model. Each is a flag of fence grid without its dashes. Every
+// file that the sweep depends on is opened by open.
 func ReadGrid(texts []string, open fencekit.Opener) (Grid, error) {
 	return ReadGridOf(fencekit.New(), Own{}, texts, open)
 }
 
 // ReadGridOf is like [ReadGrid], but starts from an experiment that knows the user's parameters.
 func ReadGridOf(e fencekit.Experiment, own Own, texts []string, open fencekit.Opener) (Grid, error) {
-	g := Grid{Experiment: e, own: own, seed: sweep.FormatSeed(e.FirstSeed())}
+	g := Grid{Reader: Reader{Experiment: e}, own: own, seed: sweep.FormatSeed(e.FirstSeed())}
 	for _, p := range own.Postures {
 		if !strings.Contains(p.Name, "+") { // like the check and the fence, which are defaults only on their own
 			g.Experiment.Postures = append(g.Experiment.Postures, p)
 		}
 	}
-	words, err := cut(texts, append(GridNames(), own.Params...), map[string]string{"posture": "postures"})
+	words, err := parseWords(texts, append(GridNames(), own.Params...), map[string]string{"posture": "postures"})
 	if err != nil {
 		return g, err
 	}
-	given := func(name string) bool { return slices.ContainsFunc(words, func(w word) bool { return w.name == name }) }
-	p, filed := &g.Experiment.Params, map[string]bool{}
-	for _, w := range words { // the file comes first, wherever it stands
+	for _, w := range words { // the file comes first, wherever it is listed
 		if w.name == "params" {
-			if filed, err = BelowFlags(p, w.list, open); err != nil {
+			if err := g.ReadFile(w.list, open); err != nil {
 				return g, fmt.Errorf("params: %w", err)
 			}
 		}
 	}
-	rated := Rated(given, filed)
 	for _, w := range words {
-		if err := g.read(w, rated, open); err != nil {
+		if err := g.read(w, open); err != nil {
 			return g, err
 		}
 	}
-	var names []string
-	for _, w := range words {
-		names = append(names, w.name)
-	}
-	g.Experiment.ChooseSources(names...)
-	for _, w := range g.computed {
-		ReadFiles(w.name, w.list, open)
-		if err := g.Experiment.Bind(w.name, w.list); err != nil {
-			return g, err
-		}
-	}
-	err = g.combine(given, rated)
+	err = g.finish(slices.ContainsFunc(words, func(w word) bool { return w.name == "trials" }))
 	return g, err
 }
 
-// combine completes the experiment once all words are read, and makes its combinations.
-func (g *Grid) combine(given func(string) bool, rated bool) (err error) {
-	p := &g.Experiment.Params
-	if p.End == lease.EndAuto {
-		p.End = lease.EndFinish
+// finish completes the experiment once all words are read, and makes its combinations.
+func (g *Grid) finish(hasTrials bool) error {
+	e := &g.Experiment
+	if e.Params.End == lease.EndAuto {
+		e.Params.End = lease.EndFinish
 	}
-	if !given("trials") {
-		g.Experiment.Trials = DefaultTrials(&g.Experiment, g.Options)
+	if !hasTrials {
+		e.Trials = DefaultTrials(e, g.Options)
 	}
-	if err := g.Experiment.Set("seed", g.seed); err != nil {
+	if err := errors.Join(g.Resolve(), e.Set("seed", g.seed)); err != nil {
 		return err
 	}
-	g.Experiment.PinSeed()
-	pauseVaries := slices.ContainsFunc(g.Axes, func(x fencekit.Axis) bool { return x.Name == "pause" })
-	if rated && !pauseVaries {
-		if err := fencekit.UseRecordedRate(p); err != nil {
-			return err
-		}
-	}
-	if g.Axes == nil {
-		g.Combinations, err = []fencekit.Experiment{g.Experiment}, g.Experiment.Validate()
-	} else {
-		g.Combinations, err = fencekit.Combinations(g.Experiment, g.Axes)
-	}
-	if err != nil {
+	e.PinSeed()
+	if err := g.Combine(); err != nil {
 		return err
 	}
-	g.Remarks, g.Idle = remarks(g.Combinations), Idle(g.Combinations, given, nil)
-	for i := range g.Combinations { // the sweep checks them together, and each may then be repeated alone
-		g.Combinations[i].Params.AllowUnused()
-	}
+	g.Idle = g.FindIdle(nil)
+	g.AllowUnused() // the sweep checks the combinations together
 	return nil
 }
 
-// read sets what a word has one value for, and varies what it has several for.
-func (g *Grid) read(w word, rated bool, open fencekit.Opener) (err error) {
+// read applies a word. A parameter with several values becomes an axis.
+func (g *Grid) read(w word, open fencekit.Opener) (err error) {
 	e := &g.Experiment
 	switch w.name {
 	case "params":
 		return nil
 	case "versus":
 		g.Options.Versus = w.list
-		return NotEmpty(w.name, w.list)
+		return CheckNotEmpty(w.name, w.list)
 	case "precision":
 		g.Options.Precision = w.list
-		return NotEmpty(w.name, w.list)
+		return CheckNotEmpty(w.name, w.list)
 	case "rows":
 		g.Options.EachTrial = w.list == "trials"
 		if !g.Options.EachTrial && w.list != "means" {
@@ -187,68 +156,52 @@ func (g *Grid) read(w word, rated bool, open fencekit.Opener) (err error) {
 	case "end":
 		return e.Set(w.name, w.list)
 	case "postures":
-		e.Postures, err = g.postures(w.list)
+		e.Postures, err = g.parsePostures(w.list)
 		return err
 	case "trials":
-		e.Trials, err = count(w)
+		e.Trials, err = parseCount(w)
 		return err
 	case "seed":
-		x, err := Axis(w.name, w.list)
+		x, err := ParseAxis(w.name, w.list)
 		if err != nil {
 			return err
 		}
 		g.seed = x.Values[0]
 		if len(x.Values) > 1 {
-			g.Axes = append(g.Axes, x)
+			g.Vary(x)
 		}
 		return nil
 	}
+	x := fencekit.Axis{Name: w.name}
 	if slices.Contains(g.own.Params, w.name) {
-		return g.readOwn(w)
+		x.Values, err = ParseKnob(w.name, w.list)
+	} else if _, err = fencekit.LookupParameter(w.name); err == nil {
+		x, err = ParseAxis(w.name, w.list)
 	}
-	a, err := fencekit.LookupParameter(w.name)
 	if err != nil {
 		return err
 	}
-	x, err := Axis(w.name, w.list)
-	if err != nil {
-		return err
-	}
-	if len(x.Values) == 1 && expr.Contains(x.Values[0]) {
-		g.computed = append(g.computed, word{w.name, x.Values[0]})
-		return nil
+	for _, value := range x.Values {
+		if len(x.Values) > 1 || expr.Contains(value) { // the experiment opens these files without open
+			ReadFiles(w.name, value, open)
+		}
 	}
 	if len(x.Values) == 1 {
-		return a.SetWith(&e.Params, x.Values[0], open)
+		return g.Set(w.name, x.Values[0], open)
 	}
-	for _, value := range x.Values { // the grid opens them by itself
-		ReadFiles(w.name, value, open)
-	}
-	x.Rated = rated
-	g.Axes = append(g.Axes, x)
+	g.Vary(x)
 	return nil
 }
 
-// readOwn is read for one of the user's parameters.
-func (g *Grid) readOwn(w word) error {
-	values, err := Knob(w.name, w.list)
-	if len(values) == 1 {
-		g.computed = append(g.computed, word{w.name, values[0]})
-	} else {
-		g.Axes = append(g.Axes, fencekit.Axis{Name: w.name, Values: values})
-	}
-	return err
-}
-
-// postures is like [lease.ParsePostures], but also knows the user's postures.
-func (g *Grid) postures(list string) ([]lease.Posture, error) {
+// parsePostures is like [lease.ParsePostures], but also knows the user's postures.
+func (g *Grid) parsePostures(list string) ([]lease.Posture, error) {
 	all := append(lease.Postures(), g.own.Postures...)
 	return usererr.ChooseList("", "posture", all, func(p lease.Posture) string { return p.Name }, list)
 }
 
-// NotEmpty returns an error if the argument versus or precision has an empty value. The engine would silently ignore
-// such an argument.
-func NotEmpty(name, value string) error {
+// CheckNotEmpty returns an error if the argument versus or precision has an empty value. The engine would silently
+// ignore such an argument.
+func CheckNotEmpty(name, value string) error {
 	if value != "" {
 		return nil
 	}
@@ -259,7 +212,7 @@ func NotEmpty(name, value string) error {
 	return fmt.Errorf("%s needs a value, such as %s", name, example)
 }
 
-func count(w word) (int, error) {
+func parseCount(w word) (int, error) {
 	n, err := strconv.Atoi(w.list)
 	if err != nil || n < 1 {
 		return 0, fmt.Errorf("%s = %q: must be a single whole number, 1 or more", w.name, w.list)
@@ -267,23 +220,13 @@ func count(w word) (int, error) {
 	return n, nil
 }
 
-// remarks returns what is to be said of experiments, each thing once.
-func remarks(all []fencekit.Experiment) (lines []string) {
-	for _, a := range fencekit.Parameters() {
-		for i := range all {
-			lines = append(lines, a.Remarks(&all[i].Params)...)
-		}
-	}
-	return sliceutil.Distinct(lines)
-}
-
-// Costs is what the words of a sweep of a family say.
+// Costs is a sweep of a family, as read from its arguments.
 type Costs struct {
 	Options protocol.CostOptions
 	Varied  []string // the knobs with several values
 	Set     []string // the others, each as its name and its value
 	Remarks []string // which algorithms are skipped
-	Assumed []string // in reading files
+	Assumed []string // what was assumed in reading files
 }
 
 // CostsNames returns the names that [ReadCosts] accepts for a family.
@@ -292,10 +235,10 @@ func CostsNames(f *protocol.Family) []string {
 	return append([]string{"algorithm", "n", "runs", "seed", "rows", "versus"}, knobs...)
 }
 
-// ReadCosts reads words that are the knobs of a family and the flags of fence costs without their dashes. Every file
-// that the sweep depends on is opened by open.
+// ReadCosts reads the arguments of a sweep of a family. Each is a knob, or a flag of fence costs without its dashes.
+// Every file that the sweep depends on is opened by open.
 func ReadCosts(f *protocol.Family, texts []string, open fencekit.Opener) (c Costs, err error) {
-	words, err := cut(texts, CostsNames(f), map[string]string{"algorithms": "algorithm"})
+	words, err := parseWords(texts, CostsNames(f), map[string]string{"algorithms": "algorithm"})
 	if err != nil {
 		return c, err
 	}
@@ -311,15 +254,16 @@ func ReadCosts(f *protocol.Family, texts []string, open fencekit.Opener) (c Cost
 			if !named {
 				o.Algorithms = f.AlgorithmNames()
 			}
-			err = once(w.name, o.Algorithms)
+			err = checkDistinct(w.name, o.Algorithms)
 		case "n":
-			if o.Settings, err = Sizes(w.list); err == nil {
-				err = once(w.name, sliceutil.Map(o.Settings, func(s protocol.Setting) string { return strconv.Itoa(s.N) }))
+			if o.Settings, err = ParseSizes(w.list); err == nil {
+				sizes := sliceutil.Map(o.Settings, func(s protocol.Setting) string { return strconv.Itoa(s.N) })
+				err = checkDistinct(w.name, sizes)
 			}
 		case "versus":
-			o.Versus, err = w.list, NotEmpty(w.name, w.list)
+			o.Versus, err = w.list, CheckNotEmpty(w.name, w.list)
 		case "runs":
-			o.Runs, err = count(w)
+			o.Runs, err = parseCount(w)
 		case "seed":
 			seed = w.list
 		case "rows":
@@ -332,7 +276,7 @@ func ReadCosts(f *protocol.Family, texts []string, open fencekit.Opener) (c Cost
 		}
 	}
 	o.SeedIsFirst = true
-	if o.Seed, err = PositiveSeed(seed, o.Runs); err != nil {
+	if o.Seed, err = ParsePositiveSeed(seed, o.Runs); err != nil {
 		return c, err
 	}
 	if o.Settings == nil {
@@ -369,13 +313,13 @@ func SetRows(o *protocol.CostOptions, rows string) error {
 	return nil
 }
 
-// Runs is how many runs of a family make a row where words do not say.
+// Runs is the default number of runs for each row of a sweep of a family.
 const Runs = 20
 
-// read gives every setting each value of a knob.
+// read combines every setting with each value of a knob.
 func (c *Costs) read(w word, open fencekit.Opener) error {
-	values, err := Knob(w.name, w.list)
-	if err := errors.Join(err, once(w.name, values)); err != nil {
+	values, err := ParseKnob(w.name, w.list)
+	if err := errors.Join(err, checkDistinct(w.name, values)); err != nil {
 		return err
 	}
 	if len(values) > fencekit.MaxGrid/len(c.Options.Settings) {
@@ -394,8 +338,8 @@ func (c *Costs) read(w word, open fencekit.Opener) error {
 	return nil
 }
 
-// once is an error if a value comes twice, which would give two rows that nothing tells apart.
-func once(name string, values []string) error {
+// checkDistinct returns an error if a value appears twice, which would give two rows with the same label.
+func checkDistinct(name string, values []string) error {
 	seen := map[string]bool{}
 	for _, v := range values {
 		if seen[v] {
@@ -404,25 +348,4 @@ func once(name string, values []string) error {
 		seen[v] = true
 	}
 	return nil
-}
-
-// Rated says whether a recording of pauses brings its rate along. It does not where a given parameter says how often
-// pauses come, or the parameter file does; but what a file says together with another pause belongs to that pause, and
-// goes with it.
-func Rated(given func(name string) bool, filed map[string]bool) bool {
-	inFile := filed["pause-p"] || filed["pause-rate"]
-	return !given("pause-p") && !given("pause-rate") && (!inFile || given("pause") && filed["pause"])
-}
-
-// BelowFlags is [fencekit.ReadParams] without the rate of a recording, which [Rated] settles once all flags are known.
-func BelowFlags(p *lease.Params, name string, open fencekit.Opener) (map[string]bool, error) {
-	rate := p.PauseRate
-	filed, err := fencekit.ReadParams(p, name, open)
-	if !filed["pause-rate"] {
-		p.PauseRate = rate
-	}
-	if errors.Is(err, fencekit.ErrNoRate) {
-		return filed, nil
-	}
-	return filed, err
 }
