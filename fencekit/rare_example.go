@@ -69,8 +69,8 @@ func FindRareExample(rates frame.Frame) (seed uint64, ok bool) {
 
 // A RareRun describes one weighted trial under one posture.
 type RareRun struct {
-	Seed   uint64
-	Counts lease.Counts
+	seed   uint64
+	counts lease.Counts
 	// From and To enclose the most damaging hold. Both are 0 if the run has no event.
 	From, To time.Duration
 }
@@ -82,7 +82,7 @@ func (e Experiment) RunRare(seed uint64) (RareRun, error) {
 		return RareRun{}, err
 	}
 	t, counts := e.Runner().Run(seed, e.Postures[0], nil)
-	run := RareRun{Seed: seed, Counts: counts}
+	run := RareRun{seed: seed, counts: counts}
 	if len(run.events()) == 0 {
 		return run, nil
 	}
@@ -113,7 +113,7 @@ func frameHold(t *lease.Timeline, hold int) (from, to time.Duration) {
 
 // rareEvents returns the events that the run has.
 func (r *RareRun) events() []rareEvent {
-	return slices.DeleteFunc(slices.Clone(rareEvents), func(x rareEvent) bool { return r.Counts[x.counter] == 0 })
+	return slices.DeleteFunc(slices.Clone(rareEvents), func(x rareEvent) bool { return r.counts[x.counter] == 0 })
 }
 
 // Describe says in sentences which event the run shows, how often that happens, and how the run was drawn. The first
@@ -154,7 +154,7 @@ func (r *RareRun) Describe(ctx context.Context, e Experiment, rates frame.Frame)
 func (r *RareRun) chosenFor(rates frame.Frame) (_ rareEvent, chosen bool) {
 	had := r.events()
 	for _, x := range had {
-		if rate := ReadRareRate(rates, x.counter, 0); rate.HasSeed && rate.Seed == r.Seed {
+		if rate := ReadRareRate(rates, x.counter, 0); rate.HasSeed && rate.Seed == r.seed {
 			return x, true
 		}
 	}
@@ -167,10 +167,10 @@ const leastTrials = 10_240
 // trialsToChoose returns the size of the smallest automatic table that contains the run, or 0 if none does. An example
 // is the trial with the largest key, so the example of any larger table is also the example of this one.
 func (r *RareRun) trialsToChoose(first uint64) int {
-	if r.Seed < first || r.Seed-first >= MaxAutomaticTrials {
+	if r.seed < first || r.seed-first >= MaxAutomaticTrials {
 		return 0
 	}
-	return max(leastTrials, int(r.Seed-first)+1)
+	return max(leastTrials, int(r.seed-first)+1)
 }
 
 // ampleHits is twice the number of effective hits from which a rate is firm.
@@ -185,7 +185,7 @@ func IsTypicalExample(f frame.Frame, k lease.Counter, row int, first uint64) boo
 	if err != nil || !rate.IsFirm() || first != New().Seed {
 		return false
 	}
-	run := RareRun{Seed: rate.Seed}
+	run := RareRun{seed: rate.Seed}
 	share := float64(run.trialsToChoose(first)) / float64(trials) // of this row's trials, those that Describe repeats
 	hits := f.Limits(k.String()+"_effective", row).Estimate
 	return share == 1 || share < 1 && share*hits >= ampleHits

@@ -13,7 +13,7 @@ const (
 	Reentry           = "the lock is re-entrant, since a holder gets it again and releases it as often"
 	RenewalWithoutEnd = "a renewal with no logged length shows only that the worker still uses the lock"
 	GrantAtFirstRow   = "a worker with no logged grant got the lock at its first row"
-	NoLeaseEnd        = "a lease with no logged end time lasts until an event ends it"
+	noLeaseEnd        = "a lease with no logged end time lasts until an event ends it"
 	NoLockName        = "all events that name no lock are about the same lock"
 	NoObjectName      = "all writes and reads that name no object are about the same object"
 )
@@ -33,7 +33,7 @@ var briefAssumptions = []struct{ full, brief string }{
 	{Reentry, "a re-entrant lock"},
 	{RenewalWithoutEnd, "a worker that renews still uses the lock"},
 	{GrantAtFirstRow, GrantAtFirstRow},
-	{NoLeaseEnd, ""},
+	{noLeaseEnd, ""},
 	{NoLockName, "one lock for all events that name none"},
 	{NoObjectName, "one object for all writes and reads that name none"},
 }

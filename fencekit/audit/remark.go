@@ -18,7 +18,7 @@ const (
 )
 
 var leaseAssumed = []string{
-	noEnd:        NoLeaseEnd,
+	noEnd:        noLeaseEnd,
 	noLock:       NoLockName,
 	noObject:     NoObjectName,
 	noCounter:    "a failover with no counter field lost no grant",

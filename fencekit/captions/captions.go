@@ -22,11 +22,11 @@ type Parts struct {
 	Heading  string   // the user's own first sentence
 	Search   string   // what was searched for
 	Trials   string   // such as "20 runs"; if it is empty, Remarks describe the rows in full
-	Faults   string   // a phrase that follows Trials
+	faults   string   // a phrase that follows Trials
 	Clauses  []string // what else is needed to read the rows
 	Selected []string // the values to which the rows were limited, such as "lease 3s"
 	Fixed    []string // the lease and the margin, if the user has set them and no column has them
-	Posture  string   // the postures to which the rows were limited, such as "an expiry check"
+	posture  string   // the postures to which the rows were limited, such as "an expiry check"
 	Remarks  string
 	Doubts   string // the assumptions and the caveats
 }
@@ -54,7 +54,7 @@ func Of(f frame.Frame, shown ...string) Parts {
 	if IsShort(notes) {
 		apart = append(apart, evidence.Search, evidence.Description)
 		p.Search = searches(f)
-		p.Trials, p.Faults, p.Fixed = CountTrials(notes), faults(f), fixed(f)
+		p.Trials, p.faults, p.Fixed = CountTrials(notes), faults(f), fixed(f)
 		clauses := evidence.Texts(notes, evidence.Summary)
 		for _, clause := range clauses {
 			p.Clauses = append(p.Clauses, filename.RecordedIn(clause, clauses...))
@@ -68,7 +68,7 @@ func Of(f frame.Frame, shown ...string) Parts {
 		p.Clauses = append(p.Clauses, evidence.WarmUpClause(f), evidence.PresetLeases(f))
 	} else if given != "" && p.Heading == "" && evidence.OfKind(notes, evidence.Trials) != nil {
 		p.Heading, given = given, "" // it replaces the description of a sweep
-		p.Trials, p.Faults, p.Fixed = CountTrials(notes), faults(f), fixed(f)
+		p.Trials, p.faults, p.Fixed = CountTrials(notes), faults(f), fixed(f)
 	}
 	for _, n := range sliceutil.Where(notes, isSelection) {
 		p.Select(evidence.Restated(n), strings.TrimPrefix(strings.TrimPrefix(evidence.WithScope(f, n), only), with))
@@ -82,8 +82,8 @@ func Of(f frame.Frame, shown ...string) Parts {
 
 // Select records that the rows were limited to some values of a column, given as by [Setting].
 func (p *Parts) Select(column, values string) {
-	if column == "posture" && p.Posture == "" {
-		p.Posture = values
+	if column == "posture" && p.posture == "" {
+		p.posture = values
 	} else {
 		p.Selected = append(p.Selected, values)
 	}
@@ -162,12 +162,12 @@ func IsShort(notes []frame.Note) bool {
 // Basis returns the trials with their faults and their posture, such as "200 trials with an expiry check".
 func (p Parts) Basis() string {
 	switch {
-	case p.Posture == "":
-		return p.Trials + p.Faults
-	case p.Faults != "":
-		return p.Trials + p.Faults + ", and with " + p.Posture
+	case p.posture == "":
+		return p.Trials + p.faults
+	case p.faults != "":
+		return p.Trials + p.faults + ", and with " + p.posture
 	}
-	return strings.TrimSpace(p.Trials + " with " + p.Posture)
+	return strings.TrimSpace(p.Trials + " with " + p.posture)
 }
 
 // Setup returns the sentences that follow the subject.
@@ -178,8 +178,8 @@ func (p Parts) Setup() string {
 		basis = p.Search + ", in " + p.Basis()
 	case p.Trials != "":
 		basis = "Each setting has " + p.Basis()
-	case p.Posture != "":
-		basis = "The results are with " + p.Posture
+	case p.posture != "":
+		basis = "The results are with " + p.posture
 	}
 	selected := ""
 	phrases := sliceutil.Where(slices.Concat(p.Fixed, p.Selected), func(phrase string) bool { return phrase != "" })

@@ -91,7 +91,7 @@ func (r Result) String() string {
 
 // Rows returns the claims derived from the essay, in the order of the file.
 func Rows() ([]Row, error) {
-	return ReadRows(data.Claims)
+	return readRows(data.Claims)
 }
 
 // Check checks the claims in the order of data/claims.csv. A claim that fails is a result and not an error. It is an
@@ -196,7 +196,7 @@ func choose(rows []Row, only []string) ([]Row, error) {
 // Scope says how many of the published statements were checked: "118 of the 118 published statements". The error is
 // that of the data.
 func Scope(results []Result) (string, error) {
-	rows, err := ReadRows(data.Claims)
+	rows, err := readRows(data.Claims)
 	if err != nil {
 		return "", err
 	}

@@ -19,7 +19,7 @@ import (
 
 func published118(t *testing.T) []Row {
 	t.Helper()
-	rows, err := ReadRows(data.Claims)
+	rows, err := readRows(data.Claims)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -415,7 +415,7 @@ func TestReadErrors(t *testing.T) {
 		{head + "a,r\n", "claims: read claims: record on line 2: wrong number of fields"},
 		{"\"", "claims: read claims: "},
 	} {
-		if rows, err := ReadRows([]byte(c.text)); err == nil || !strings.HasPrefix(err.Error(), c.want) {
+		if rows, err := readRows([]byte(c.text)); err == nil || !strings.HasPrefix(err.Error(), c.want) {
 			t.Errorf("%q: got %v, %v, want %q", c.text, rows, err, c.want)
 		}
 	}
@@ -495,7 +495,7 @@ func FuzzReadRows(f *testing.F) {
 	f.Add(data.Claims)
 	f.Add([]byte("id,run,posture,figure,relation,published,kind\na,r,p,\"f\nf\",= 0,0,exact\n"))
 	f.Fuzz(func(t *testing.T, text []byte) {
-		rows, err := ReadRows(text)
+		rows, err := readRows(text)
 		if err != nil {
 			return
 		}

@@ -26,9 +26,9 @@ type Row struct {
 
 var rowColumns = []string{"id", "run", "posture", "figure", "relation", "published", "kind"}
 
-// ReadRows reads claims from CSV with a header. Further columns are ignored. It is an error if a column is missing,
+// readRows reads claims from CSV with a header. Further columns are ignored. It is an error if a column is missing,
 // a cell that must not be empty is, a kind is unknown, or an id stands there twice; it names the line.
-func ReadRows(text []byte) ([]Row, error) {
+func readRows(text []byte) ([]Row, error) {
 	return readRecords("claims", text, rowColumns, func(cells []string) (Row, error) {
 		r := Row{ID: cells[0], Run: cells[1], Posture: cells[2], Figure: cells[3],
 			Relation: cells[4], Published: cells[5], Kind: cells[6]}

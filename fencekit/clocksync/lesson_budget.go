@@ -12,7 +12,7 @@ import (
 	"fence/fencekit/trace"
 )
 
-// The chain of services of Budget.
+// The chain of services of runBudget.
 const (
 	hops       = 4
 	hopTimeout = time.Second
@@ -58,8 +58,9 @@ func (h *hop) Timeout(env *sim.Env, timer string) {
 	}
 }
 
-// Budget sends a request with a timeout of 1 s through four services, the last of which hangs and has a clock that is 3 s behind.
-func Budget(ctx context.Context) (frame.Frame, error) {
+// runBudget sends a request with a timeout of 1 s through four services, the last of which hangs and has a clock that
+// is 3 s behind.
+func runBudget(ctx context.Context) (frame.Frame, error) {
 	var t table
 	for _, policy := range []struct {
 		name   string

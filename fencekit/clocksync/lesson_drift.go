@@ -50,8 +50,9 @@ func Resynchronise(ctx context.Context, delta time.Duration, ppm float64) (frame
 		1e6/ppm/86400, delta), "interval", "interval_s", "worst_skew_ms", "within_delta")
 }
 
-// Elapsed times an operation of half a second by the wall clock and by the monotonic clock, while something happens to the clock.
-func Elapsed(context.Context) (frame.Frame, error) {
+// runElapsed times an operation of half a second by the wall clock and by the monotonic clock, while something happens
+// to the clock.
+func runElapsed(context.Context) (frame.Frame, error) {
 	const midnight, takes = 12 * time.Hour, 500 * time.Millisecond
 	var t table
 	for _, c := range []struct {
@@ -75,9 +76,9 @@ func Elapsed(context.Context) (frame.Frame, error) {
 		"monotonic_ms")
 }
 
-// LeaseDanger lets a server and a holder each count a lease of 10 s on its own wall clock, one of which is wrong. The lease is in danger while
-// the holder still believes in it and the server may grant it to another.
-func LeaseDanger(context.Context) (frame.Frame, error) {
+// runLeaseDanger lets a server and a holder each count a lease of 10 s on its own wall clock, one of which is wrong.
+// The lease is in danger while the holder still believes in it and the server may grant it to another.
+func runLeaseDanger(context.Context) (frame.Frame, error) {
 	const lease = 10 * time.Second
 	expires := func(c clock.Clock) (at time.Duration) {
 		for c.Wall(at).Sub(c.Wall(0)) < lease {

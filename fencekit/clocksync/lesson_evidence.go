@@ -68,8 +68,9 @@ func Compiler(ctx context.Context) (frame.Frame, error) {
 	return t.frame("The source is edited a minute after it was compiled", "editor_behind", "object_file", "source_file", "recompiles")
 }
 
-// Evidence asks four questions of a run: Checkout changes an order, and Inventory, whose clock is 3 s behind, changes it next.
-func Evidence(ctx context.Context) (frame.Frame, error) {
+// runEvidence asks four questions of a run: Checkout changes an order, and Inventory, whose clock is 3 s behind,
+// changes it next.
+func runEvidence(ctx context.Context) (frame.Frame, error) {
 	const start = 10*time.Hour + 5*time.Second
 	checkout, inventory := showing(start), showing(start-3*time.Second)
 	l, first, second, err := twoChanges(ctx, 20*time.Millisecond, checkout, inventory)

@@ -18,11 +18,11 @@ type Lesson struct {
 // Lessons are those that need no numbers of the reader's; [Resynchronise], [Precision] and [Seismic] take some.
 var Lessons = []Lesson{
 	{"compiler", "Can clock skew keep an edited file from being recompiled?", Compiler},
-	{"elapsed", "How do clock steps and leap seconds affect a measured duration?", Elapsed},
-	{"budget", "When does a chain of services with equal timeouts give up?", Budget},
+	{"elapsed", "How do clock steps and leap seconds affect a measured duration?", runElapsed},
+	{"budget", "When does a chain of services with equal timeouts give up?", runBudget},
 	{"truetime", "How uncertain is TrueTime, and what does commit wait prevent?", TrueTime},
-	{"lease", "Does a fast clock or a slow clock make a lease unsafe?", LeaseDanger},
-	{"evidence", "What can clocks, messages and versions tell you about order?", Evidence},
+	{"lease", "Does a fast clock or a slow clock make a lease unsafe?", runLeaseDanger},
+	{"evidence", "What can clocks, messages and versions tell you about order?", runEvidence},
 	{"scales", "What are solar time, TAI and UTC, and when was each introduced?", TimeScales},
 }
 

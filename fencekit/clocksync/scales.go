@@ -13,9 +13,9 @@ import (
 var leaps = []int{1972_07, 1973_01, 1974_01, 1975_01, 1976_01, 1977_01, 1978_01, 1979_01, 1980_01, 1981_07, 1982_07, 1983_07, 1985_07, 1988_01,
 	1990_01, 1991_01, 1992_07, 1993_07, 1994_07, 1996_01, 1997_07, 1999_01, 2006_01, 2009_01, 2012_07, 2015_07, 2017_01}
 
-// LeapSeconds returns how many leap seconds UTC has had up to an instant; the last that it knows is that of 2016. Package time and POSIX count
-// none, so that a difference of two of their times is short by those between.
-func LeapSeconds(t time.Time) int {
+// countLeapSeconds returns how many leap seconds UTC has had up to an instant; the last that it knows is that of 2016.
+// Package time and POSIX count none, so that a difference of two of their times is short by those between.
+func countLeapSeconds(t time.Time) int {
 	year, month, _ := t.UTC().Date()
 	return sliceutil.Count(leaps, func(leap int) bool { return leap <= 100*year+int(month) })
 }
@@ -30,6 +30,6 @@ func TimeScales(context.Context) (frame.Frame, error) {
 	t.add("leap seconds", "about 30 since 1958", fmt.Sprintf("%d from 1972 to 2016; TAI is %d s ahead", len(leaps), 10+len(leaps)))
 	from, to := time.Date(2016, 12, 31, 23, 59, 0, 0, time.UTC), time.Date(2017, 1, 1, 0, 0, 0, 0, time.UTC)
 	posix := int(to.Sub(from).Seconds())
-	return t.frame(fmt.Sprintf("The last minute of 2016 had %d s, and a computer's calendar counts %d", posix+LeapSeconds(to)-LeapSeconds(from), posix),
+	return t.frame(fmt.Sprintf("The last minute of 2016 had %d s, and a computer's calendar counts %d", posix+countLeapSeconds(to)-countLeapSeconds(from), posix),
 		"subject", "as_often_taught", "standard")
 }

@@ -22,7 +22,7 @@ func (c Column) TimeUnit() time.Duration {
 // A Heading names a column in a figure, a table or a screen.
 type Heading struct {
 	Words, Unit string
-	Sum         string  // says that the values are sums, if they are
+	sum         string  // says that the values are sums, if they are
 	Per         float64 // divides the values to give them in Unit
 }
 
@@ -44,7 +44,7 @@ func (c Column) Heading() Heading {
 		h.Unit = cmp.Or(h.Unit, own)
 	}
 	if c.Role().Kind == RoleTotal && c.Label() != "" && c.Name != "trials_paired" {
-		h.Sum = "total"
+		h.sum = "total"
 	}
 	return h
 }
@@ -97,11 +97,11 @@ func (h Heading) In(unit string) Heading {
 // Over adds the number of trials to the heading of a sum, if all rows of f have the same.
 func (h Heading) Over(f Frame) Heading {
 	c, err := f.Column("trials")
-	if h.Sum == "" || err != nil {
+	if h.sum == "" || err != nil {
 		return h
 	}
 	if trials := slices.Compact(c.Floats()); len(trials) == 1 && trials[0] > 0 {
-		h.Sum += " of " + Counted(int(trials[0]), "trial")
+		h.sum += " of " + Counted(int(trials[0]), "trial")
 	}
 	return h
 }
@@ -111,7 +111,7 @@ func (h Heading) String() string {
 	if h.Unit == "%" && colname.SaysPercent(h.Words) {
 		h.Unit = ""
 	}
-	return colname.Join(h.Words, h.Unit, h.Sum)
+	return colname.Join(h.Words, h.Unit, h.sum)
 }
 
 // Title is like String, but begins with a capital, unless the first word is a percentile such as p99, or

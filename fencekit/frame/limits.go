@@ -15,7 +15,7 @@ import (
 const (
 	DefaultMaxField = table.MaxField   // bytes of one field, 1 MiB
 	DefaultMaxRow   = table.MaxRow     // bytes of one row, 16 MiB
-	MaxColumns      = table.MaxColumns // columns of one table, 100,000
+	maxColumns      = table.MaxColumns // columns of one table, 100,000
 )
 
 // A table of JSON rows in which nearly every cell is missing is a table whose keys are data. It would need far more

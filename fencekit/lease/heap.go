@@ -11,7 +11,7 @@ type due struct {
 }
 
 // orderOf returns the sort key of simultaneous events: by pass, then by client. The events of an instant are handled in
-// passes with at most one grant each, so a hold of zero length ends in the pass after its grant. [MaxClients] fits in
+// passes with at most one grant each, so a hold of zero length ends in the pass after its grant. [maxClients] fits in
 // 17 bits.
 func orderOf(pass, client int32) uint64 { return uint64(pass)<<17 | uint64(client) }
 

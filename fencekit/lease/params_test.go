@@ -30,7 +30,7 @@ func TestValidateNamesWhatIsWrong(t *testing.T) {
 		want   []string
 	}{
 		{"no clients", func(p *Params) { p.Clients = 0 }, []string{"clients = 0", "[1, 100000]"}},
-		{"too many clients", func(p *Params) { p.Clients = MaxClients + 1 }, []string{"clients = 100001"}},
+		{"too many clients", func(p *Params) { p.Clients = maxClients + 1 }, []string{"clients = 100001"}},
 		{"no writes", func(p *Params) { p.Writes = 0 }, []string{"writes = 0"}},
 		{"zero lease", func(p *Params) { p.Lease = 0 }, []string{"lease = 0s", "above 0"}},
 		{"negative lease", func(p *Params) { p.Lease = -time.Second }, []string{"lease = -1s"}},

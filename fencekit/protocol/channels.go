@@ -21,8 +21,8 @@ var (
 		Meaning: "the channel topology: random, ring, complete, or a list of channels such as P1>P2,P2>P1"}
 )
 
-// MaxChannels is the largest number of channels in a generated graph.
-const MaxChannels = 100_000
+// maxChannels is the largest number of channels in a generated graph.
+const maxChannels = 100_000
 
 // Channels returns the graph of channels that is specified by the graph and density knobs.
 func (s Setting) Channels() (*graph.Graph, error) {
@@ -35,8 +35,8 @@ func (s Setting) Channels() (*graph.Graph, error) {
 	g := graph.Of(sliceutil.Map(sliceutil.UpTo(s.N), Name)...)
 	if density, drawn := map[string]float64{"ring": 0, "complete": 1, "random": s.Float("density")}[s.Text("graph")]; drawn {
 		channels, stream := int(math.Round(density*float64(s.N*(s.N-1)))), dist.NewStream(s.Seed, "graph")
-		if channels > MaxChannels {
-			return nil, fmt.Errorf("n = %d at density %v makes %d channels: must be %d at most", s.N, density, channels, MaxChannels)
+		if channels > maxChannels {
+			return nil, fmt.Errorf("n = %d at density %v makes %d channels: must be %d at most", s.N, density, channels, maxChannels)
 		}
 		g.Connect(channels, stream.Uint64n)
 		return g, nil

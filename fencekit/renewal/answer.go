@@ -133,7 +133,7 @@ func (l *Lease) missesDeadline(pause time.Duration) bool {
 
 func (a *Advice) notConsidered() string {
 	sentences := []string{a.notCounted(), a.Lease.client()}
-	sentences = append(sentences, a.Assessment.Stated.Details(), a.Lease.tips(), a.assumedOutages())
+	sentences = append(sentences, a.Assessment.Stated.details(), a.Lease.tips(), a.assumedOutages())
 	if a.today.outages.canStop || a.today.suspends() {
 		sentences = append(sentences, a.Lease.Behavior().Assumes)
 	}

@@ -33,8 +33,8 @@ type Risk struct {
 	Mark     string // the condition for two leaders in a few words, such as "on ZooKeeper"; otherwise ""
 	Text     string // a sentence with the condition and the harm
 	Remedy   string // a sentence, or ""
-	Detail   string // sentences that only the full forms show
-	Requires string // a clause that must hold for the lease to survive the fault, or ""
+	detail   string // sentences that only the full forms show
+	requires string // a clause that must hold for the lease to survive the fault, or ""
 
 	Proposed bool // the proposed settings already contain the remedy
 }
@@ -45,8 +45,8 @@ func (r Risk) String() string { return textutil.Sentences(r.Text, r.Remedy) }
 // Risks lists the risks of one set of settings, or of a whole answer. The worst comes first.
 type Risks []Risk
 
-// Sorted returns the risks by their severity.
-func (all Risks) Sorted() Risks {
+// sorted returns the risks by their severity.
+func (all Risks) sorted() Risks {
 	bySeverity := func(a, b Risk) int { return cmp.Compare(a.Severity, b.Severity) }
 	return slices.SortedStableFunc(slices.Values(all), bySeverity)
 }
@@ -66,9 +66,9 @@ func (all Risks) Names() string {
 	return strings.Join(sliceutil.Map(all, func(r Risk) string { return r.Severity.String() + ":" + r.Name }), " ")
 }
 
-// Requires returns the value of the column "requires".
-func (all Risks) Requires() string {
-	return cmp.Or(sliceutil.Map(all, func(r Risk) string { return r.Requires })...)
+// requires returns the value of the column "requires".
+func (all Risks) requires() string {
+	return cmp.Or(sliceutil.Map(all, func(r Risk) string { return r.requires })...)
 }
 
 // Marks returns the conditions for two leaders, as a cell of a table.
@@ -80,9 +80,9 @@ func (all Risks) Marks() string {
 // Sentences returns each risk with its remedy. An answer proposes settings, so even its saved forms need the remedies.
 func (all Risks) Sentences() []string { return sliceutil.Map(all, Risk.String) }
 
-// Details returns the sentences that only the full forms show.
-func (all Risks) Details() string {
-	return textutil.Sentences("", sliceutil.Distinct(sliceutil.Map(all, func(r Risk) string { return r.Detail }))...)
+// details returns the sentences that only the full forms show.
+func (all Risks) details() string {
+	return textutil.Sentences("", sliceutil.Distinct(sliceutil.Map(all, func(r Risk) string { return r.detail }))...)
 }
 
 // An Assessment has the risks of an answer. Every form of the answer takes them from here.
@@ -91,13 +91,13 @@ type Assessment struct {
 	Stated Risks   // those of all rows, each only once
 
 	Headline string // a sentence if the current settings are unsafe; otherwise ""
-	Client   string // the client that the answer is for, such as "client-go 0.34"; "" without a preset
+	client   string // the client that the answer is for, such as "client-go 0.34"; "" without a preset
 	Settings string // the current settings in words
 	Omitted  string // sentences on what the figures leave out, if they come from recordings
 
 	Promises [][]string // what the current settings promise, as rows of a table
 
-	ApplyWith  string // [Behavior.ApplyWith], if there is a proposal to paste
+	ApplyWith  string // how to apply the settings, if there is a proposal to paste
 	IfRuledOut string // a sentence on the client option that would shorten the proposal, or ""
 
 	MissesDeadline bool // a recorded pause loses the current lease if it begins during a renewal request
@@ -106,14 +106,14 @@ type Assessment struct {
 
 // Add gives more risks to every row.
 func (a *Assessment) Add(more ...Risk) {
-	with := func(all Risks) Risks { return slices.Concat(all, more).Sorted() }
+	with := func(all Risks) Risks { return slices.Concat(all, more).sorted() }
 	a.Rows, a.Stated = sliceutil.Map(a.Rows, with), with(a.Stated)
 }
 
 // WithClient returns a sentence that states a clause for the modelled client.
 func (a *Assessment) WithClient(clause string) string {
-	if a.Client == "" {
+	if a.client == "" {
 		return textutil.Capitalize(clause) + "."
 	}
-	return "With " + a.Client + ", " + clause + "."
+	return "With " + a.client + ", " + clause + "."
 }

@@ -12,18 +12,18 @@ type Behavior struct {
 	Rebalances bool // a takeover waits until every other client has finished its work; package locks ignores this
 	Service
 
-	Version     string // of the source that was read, such as "Patroni 4.0.6"
-	Client      string // a short name for headlines, such as "client-go 0.34"
-	Measured    bool   // it was compared with the running system, and not only read from its source
+	version     string // of the source that was read, such as "Patroni 4.0.6"
+	client      string // a short name for headlines, such as "client-go 0.34"
+	measured    bool   // it was compared with the running system, and not only read from its source
 	Assumes     string // sentences on the client options that change the results of pauses and outages
 	FatalErrors string // a sentence on errors that end the lease at once, and are not modelled
 	TakeoverIf  string // a clause on what the time of a takeover assumes of the other clients
-	ApplyWith   string // a sentence on how to apply settings, if that is not obvious
+	applyWith   string // a sentence on how to apply settings, if that is not obvious
 	MixedLeases string // a sentence on why two can lead if the replicas have different leases
 
-	// Option names a client option that changes the behavior, and Apply makes the change.
+	// Option names a client option that changes the behavior, and apply makes the change.
 	Option string
-	Apply  func(*Behavior)
+	apply  func(*Behavior)
 }
 
 // Requests describes the renewals of a client. Without a timeout, a request waits for its answer.
@@ -50,7 +50,7 @@ type Loss struct {
 
 	StopsAtError   bool // it stops as soon as its connection fails
 	StopsAtRefusal bool // it does not wait for its renewal deadline once the service has refused a renewal
-	DropsExpired   bool // it does not renew a lease that has expired on its own clock, even if nobody has taken it
+	dropsExpired   bool // it does not renew a lease that has expired on its own clock, even if nobody has taken it
 	Watches        bool // the service tells it when the lease ends
 
 	// ReleasesFirst means that a holder that has missed its renewal deadline tries to release the lease before it tells
@@ -97,8 +97,8 @@ type Service struct {
 // A Fraction is a part of a duration.
 type Fraction struct{ Numerator, Denominator time.Duration }
 
-// Of returns that part of d.
-func (f Fraction) Of(d time.Duration) time.Duration { return d * f.Numerator / max(1, f.Denominator) }
+// of returns that part of d.
+func (f Fraction) of(d time.Duration) time.Duration { return d * f.Numerator / max(1, f.Denominator) }
 
 // A Range is a uniform distribution.
 type Range struct{ Min, Max time.Duration }
@@ -108,7 +108,7 @@ func (r Range) At(q float64) time.Duration { return r.Min + time.Duration(q*floa
 
 // Evidence says how the behavior is known.
 func (b *Behavior) Evidence() string {
-	if b.Measured {
+	if b.measured {
 		return "compared with measurements"
 	}
 	return "based on source code, not measured"
@@ -116,21 +116,21 @@ func (b *Behavior) Evidence() string {
 
 // Basis returns a sentence that says which version is modelled, and how it is known.
 func (b *Behavior) Basis() string {
-	if b.Version == "" {
+	if b.version == "" {
 		return ""
 	}
-	if b.Measured {
-		return "The preset models " + b.Version + ", and was tested against the real system."
+	if b.measured {
+		return "The preset models " + b.version + ", and was tested against the real system."
 	}
-	return "The preset models " + b.Version + ". It is " + b.Evidence() + "."
+	return "The preset models " + b.version + ". It is " + b.Evidence() + "."
 }
 
 // With returns the behavior with a client option. It ignores an option that the system does not have.
 func (b *Behavior) With(option string) *Behavior {
-	if b.Apply == nil || option != b.Option {
+	if b.apply == nil || option != b.Option {
 		return b
 	}
 	changed := *b
-	b.Apply(&changed)
+	b.apply(&changed)
 	return &changed
 }

@@ -8,7 +8,7 @@ import (
 
 func TestEveryPresetNamesItsVersion(t *testing.T) {
 	for _, p := range Presets() {
-		if p.Behavior().Version == "" {
+		if p.Behavior().version == "" {
 			t.Errorf("%s has no version", p.Name)
 		}
 	}

@@ -168,7 +168,7 @@ func next(s *dist.Stream, look *dist.Dist, after, mean time.Duration) time.Durat
 }
 
 // lastsUntilTaken reports whether a late renewal succeeds as long as no other replica has taken the lease.
-func (l *Lease) lastsUntilTaken() bool { return l.Seen && !l.Behavior().DropsExpired }
+func (l *Lease) lastsUntilTaken() bool { return l.Seen && !l.Behavior().dropsExpired }
 
 // ends is how long after a moment a renewal comes too late, whether or not another has the lease by then.
 func (l *Lease) ends(m *moment) time.Duration {

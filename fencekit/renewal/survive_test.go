@@ -77,7 +77,7 @@ func TestSurvivalAssumptions(t *testing.T) {
 		{"shedlock", Fault{Outage: second}, false},
 	} {
 		rows := frame.Must(new(preset(t, c.system)).Survive(c.fault)).Assessment.Rows
-		if got := rows[len(rows)-1].Requires(); (got != "") != c.want {
+		if got := rows[len(rows)-1].requires(); (got != "") != c.want {
 			t.Errorf("%+v: got %q", c, got)
 		}
 	}

@@ -14,8 +14,8 @@ func dynamoDB() *system {
 			Token: "The lock provides no fencing token: its record version number is random." + ownToken,
 		},
 		behavior: Behavior{
-			Version: "the DynamoDB lock client 1.4.0", Client: "DynamoDB's client",
-			Loss:    Loss{Patience: wholeLease, DropsExpired: true}, // sendHeartbeat tests isExpired
+			version: "the DynamoDB lock client 1.4.0", client: "DynamoDB's client",
+			Loss:    Loss{Patience: wholeLease, dropsExpired: true}, // sendHeartbeat tests isExpired
 			Assumes: "holdLockOnServiceUnavailable is assumed to be off, and the SDK's own retries are not counted.",
 			// By default acquireLock gives up after the lease plus 1 s, and its next call times the record anew.
 			TakeoverIf: "the waiters set a long additionalTimeToWaitForLock; otherwise, add up to one lease",

@@ -17,7 +17,7 @@ func etcd() *system {
 			Token: "Use the create revision of the lock's key as the fencing token: it rises with each holder.",
 		},
 		behavior: Behavior{
-			Version: "etcd 3.6.4", Client: "etcd's Go client",
+			version: "etcd 3.6.4", client: "etcd's Go client",
 			// sendKeepAliveLoop wakes every retryConnWait, and deadlineLoop every second.
 			Requests: Requests{Retry: 500 * time.Millisecond, Lag: 500 * time.Millisecond},
 			Loss:     Loss{Patience: wholeLease, Notice: Range{Max: second}},
@@ -25,7 +25,7 @@ func etcd() *system {
 			// Renew refuses an expired lease before runLoop revokes it, and Promote adds the election timeout.
 			Service: Service{UnlocksByOwner: true, RefusesOverdue: true, RestartsLeases: true,
 				RestartExtra: second},
-			Measured: true,
+			measured: true,
 			Assumes:  "If all servers go down, gRPC waits before it reconnects. The figures omit that wait.",
 		},
 		renewals: 3, // recvKeepAlive

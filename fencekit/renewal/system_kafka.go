@@ -23,7 +23,7 @@ func kafka() *system {
 				"Send it as the fencing token with other writes.",
 		},
 		behavior: Behavior{
-			Version: "Kafka's Java client of October 2024", Client: "Kafka's Java client",
+			version: "Kafka's Java client of October 2024", client: "Kafka's Java client",
 			// These are request.timeout.ms and retry.backoff.max.ms in ConsumerConfig.
 			Requests: Requests{Timeout: 30 * second, Retry: second},
 			// The others learn of an expiry with their next heartbeat. onGroupLoaded restarts all sessions.

@@ -20,8 +20,8 @@ func kubernetes() *system {
 			"(renewDeadline).",
 		Token: noLeaseToken,
 	}
-	s.behavior.Measured = true
-	s.behavior.ApplyWith = "In Go, set LeaseDuration, RenewDeadline and RetryPeriod."
+	s.behavior.measured = true
+	s.behavior.applyWith = "In Go, set LeaseDuration, RenewDeadline and RetryPeriod."
 	// Up to 0.30, release calls Update without a deadline. library-go always sets a request timeout.
 	s.hazards = []hazard{{applies: func(l *Lease, _ concern) bool { return l.Behavior().ReleasesFirst },
 		Risk: Risk{Name: "endless-release", Severity: MayOverlap, Mark: "before 0.31",
@@ -47,15 +47,15 @@ const noLeaseToken = "client-go provides no fencing token. Do not use the field 
 func clientGo(format string, write func(time.Duration) string, destination string) *system {
 	return &system{
 		behavior: Behavior{
-			Version:  "client-go 0.34 to 0.37",
+			version:  "client-go 0.34 to 0.37",
 			Requests: Requests{TimeoutOf: "deadline", TimeoutDivisor: 2}, // resourcelock.NewFromKubeconfig
 			Loss:     Loss{Patience: wholeLease},
-			Client:   "client-go 0.34",
+			client:   "client-go 0.34",
 			Assumes: "ReleaseOnCancel is assumed to be off. If it is on, as in kube-scheduler, " +
 				"use the client option release-on-cancel.",
 			MixedLeases: "Before client-go 0.27, each replica goes by its own lease, so two replicas can lead at once.",
 			Option:      "release-on-cancel",
-			Apply:       releaseOnCancel,
+			apply:       releaseOnCancel,
 		},
 		variants: []variant{{
 			name: "old-client-go", when: "before client-go 0.32", // PollUntilContextTimeout replaced PollImmediateUntil
@@ -89,5 +89,5 @@ func clientGo(format string, write func(time.Duration) string, destination strin
 // releaseOnCancel follows LeaderElector.renew, which calls release before Run cancels the leader's context.
 func releaseOnCancel(b *Behavior) {
 	b.ReleasesFirst = true
-	b.Client, b.Assumes = "client-go and ReleaseOnCancel", ""
+	b.client, b.Assumes = "client-go and ReleaseOnCancel", ""
 }

@@ -14,10 +14,10 @@ func openShift() *system {
 			"For an operator built with controller-runtime, use --preset kubernetes with your settings.",
 		Token: noLeaseToken,
 	}
-	s.behavior.Version = "library-go of August 2026"
+	s.behavior.version = "library-go of August 2026"
 	s.behavior.TimeoutDivisor = 1 // pkg/controller/controllercmd/builder.go
 	releaseOnCancel(&s.behavior)  // ToLeaderElectionWithLease always sets it
-	s.behavior.Client = "library-go"
-	s.behavior.ApplyWith = "Set them in the code, not in the --config file."
+	s.behavior.client = "library-go"
+	s.behavior.applyWith = "Set them in the code, not in the --config file."
 	return s
 }

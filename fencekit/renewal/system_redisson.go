@@ -19,12 +19,12 @@ func redisson() *system {
 				"unless Redis loses its counter in a failover.",
 		},
 		behavior: Behavior{
-			Version: "Redisson 3.52.0", Client: "Redisson 3.52",
+			version: "Redisson 3.52.0", client: "Redisson 3.52",
 			// In BaseConfig, retryDelay is 0.5 to 1 s for the first repeat, and then 1 to 2 s: at least 3.5 s in all.
 			Requests:  Requests{Timeout: 3 * second, Repeats: 4, RepeatAfter: 3500 * time.Millisecond / 4},
 			Waiting:   Woken, // RedissonLock.lock waits for a message or the key's TTL
 			Service:   Service{WallClock: true, RenewsByOwner: true, UnlocksByOwner: true},
-			ApplyWith: "A leaseTime turns the watchdog off.",
+			applyWith: "A leaseTime turns the watchdog off.",
 			Assumes: "A failed renewal is assumed to be repeated 4 times in 3.5 s. " +
 				"With the default retryAttempts and retryDelay, that takes 3.5 to 7 s.",
 		},

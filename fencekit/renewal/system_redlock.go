@@ -8,8 +8,8 @@ const redisKeepsKeys = "Redis keeps its keys"
 
 func lostKeys() hazard {
 	return hazard{Risk: Risk{Name: "lost-keys", Severity: MayOverlap, Mark: "lost keys",
-		Text: "If Redis loses its keys, two clients can hold the lock.", Remedy: useAFence, Requires: redisKeepsKeys,
-		Detail: "Redis can lose keys in a restart or a failover."}}
+		Text: "If Redis loses its keys, two clients can hold the lock.", Remedy: useAFence, requires: redisKeepsKeys,
+		detail: "Redis can lose keys in a restart or a failover."}}
 }
 
 // redlock follows NewMutex in redsync.go of redsync 4.13.0.
@@ -24,13 +24,13 @@ func redlock() *system {
 			Token: noToken,
 		},
 		behavior: Behavior{
-			Version: "redsync 4.13.0", Client: "redsync 4.13",
+			version: "redsync 4.13.0", client: "redsync 4.13",
 			Requests: Requests{TimeoutOf: "lease", TimeoutDivisor: 20}, // Lock's timeoutFactor
 			// Until, if the program extends the lock
 			Loss:       Loss{Patience: wholeLease},
 			Tries:      32,
 			Service:    Service{Servers: 5, WallClock: true},
-			Measured:   true,
+			measured:   true,
 			Assumes:    "Any extension is assumed to time out after 5 % of the lease; redsync itself sets no limit.",
 			TakeoverIf: "the waiters call Lock again when it gives up, after about 5 s",
 		},

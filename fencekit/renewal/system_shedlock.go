@@ -19,7 +19,7 @@ func shedLock() *system {
 			Token: noToken,
 		},
 		behavior: Behavior{
-			Version: "ShedLock 7.9", Client: "ShedLock 7.9",
+			version: "ShedLock 7.9", client: "ShedLock 7.9",
 			Loss:       Loss{Patience: wholeLease},
 			Service:    Service{Stamps: true},
 			Scheduled:  true,

@@ -22,7 +22,7 @@ func sqs() *system {
 				"Keep the number that the increment returns, and send that same number with every write.",
 		},
 		behavior: Behavior{
-			Version: "Celery's kombu 5.6.2", Client: "Celery on SQS",
+			version: "Celery's kombu 5.6.2", client: "Celery on SQS",
 			Loss:       Loss{Patience: wholeLease},
 			Assumes:    "The task is assumed to have acks_late.",
 			TakeoverIf: "another worker is idle",
@@ -42,7 +42,7 @@ func sqs() *system {
 		hazards: []hazard{{Risk: Risk{Name: "redelivery", Severity: MayOverlap, Mark: "redelivery",
 			Text:   "SQS can deliver any job twice, so two workers can run it.",
 			Remedy: useAFence,
-			Detail: "A job also runs again if all of boto3's attempts to delete its message fail. " +
+			detail: "A job also runs again if all of boto3's attempts to delete its message fail. " +
 				"Make the job safe to repeat."},
 		}, {applies: dependsOnJob, Risk: Risk{Name: "waiting-job", Severity: MayLose,
 			Text: "A job's length includes its wait in the worker, such as for its eta."}}},

@@ -112,7 +112,7 @@ func (l *Lease) jobName() string { return cmp.Or(l.rules().jobName, "job") }
 
 // client returns a sentence that names the modelled client, or "".
 func (l *Lease) client() string {
-	if version := l.Behavior().Version; version != "" {
+	if version := l.Behavior().version; version != "" {
 		return "This answer is for " + version + "."
 	}
 	return ""

@@ -109,11 +109,11 @@ func (l *Lease) variantRisks(g *Lease, c concern) (all []risk) {
 		return other.overlaps() && !g.overlaps()
 	}
 	for _, v := range l.rules().variants {
-		r := risk{Risk: Risk{Name: v.name, Severity: MayLose, Detail: v.detail}, isOfVariant: true}
+		r := risk{Risk: Risk{Name: v.name, Severity: MayLose, detail: v.detail}, isOfVariant: true}
 		other, _ := l.in(v).granted()
 		harm := c.harm(g, &other)
 		if harm != "" {
-			r.Requires = v.requires
+			r.requires = v.requires
 		}
 		// A fence covers the shorter lease too. A watchdog covers only the lease that was asked for.
 		isCovered := c.outlasts(g) && (l.rules().worker == "" || v.asGiven || other.Lasts >= g.Lasts)
@@ -179,8 +179,8 @@ func (l *Lease) deadlineName() string { return cmp.Or(l.rules().deadlineName, "d
 func (l *Lease) withOwnPeriod() *system {
 	s := *l.rules()
 	s.hazards = append(slices.Clone(s.hazards), hazard{Risk: Risk{Name: "other-client",
-		Severity: MayLose, Text: "The figures assume another client, because " + s.behavior.Client +
+		Severity: MayLose, Text: "The figures assume another client, because " + s.behavior.client +
 			" derives the renewal period from the lease."}})
-	s.renewals, s.paste, s.behavior.Client = 0, nil, "renewals every "+Seconds(l.Retry)
+	s.renewals, s.paste, s.behavior.client = 0, nil, "renewals every "+Seconds(l.Retry)
 	return &s
 }

@@ -15,9 +15,9 @@ import (
 
 // The largest lattice. The number of cuts grows as the number of events to the power of the number of processes.
 const (
-	MaxCuts      = 100_000
-	MaxProcesses = 32
-	MaxEvents    = 2000
+	maxCuts      = 100_000
+	maxProcesses = 32
+	maxEvents    = 2000
 )
 
 // Lattice has every consistent cut of a log. Each path from the first to the last is an order in which the events could have happened
@@ -31,12 +31,12 @@ type Lattice struct {
 
 // Lattice returns all consistent cuts of a small log.
 func (c *Cuts) Lattice() (*Lattice, error) {
-	if len(c.Processes) > MaxProcesses || len(c.log.Events) > MaxEvents {
+	if len(c.Processes) > maxProcesses || len(c.log.Events) > maxEvents {
 		return nil, pkg.Errorf("lattice: the log has %d processes and %d events: "+
 			"the limits are %d processes and %d events",
-			len(c.Processes), len(c.log.Events), MaxProcesses, MaxEvents)
+			len(c.Processes), len(c.log.Events), maxProcesses, maxEvents)
 	}
-	l, places := &Lattice{Cuts: []Cut{make(Cut, len(c.Processes))}, of: c}, map[[MaxProcesses]int16]int{}
+	l, places := &Lattice{Cuts: []Cut{make(Cut, len(c.Processes))}, of: c}, map[[maxProcesses]int16]int{}
 	for i := 0; i < len(l.Cuts); i++ {
 		cut := l.Cuts[i]
 		for p, events := range c.events {
@@ -51,14 +51,14 @@ func (c *Cuts) Lattice() (*Lattice, error) {
 			}
 			l.steps = append(l.steps, graph.Edge{From: i, To: places[key]})
 		}
-		if len(l.Cuts) > MaxCuts {
-			return nil, pkg.Errorf("lattice: the log has more than %d consistent cuts: use a shorter log", MaxCuts)
+		if len(l.Cuts) > maxCuts {
+			return nil, pkg.Errorf("lattice: the log has more than %d consistent cuts: use a shorter log", maxCuts)
 		}
 	}
 	return l, nil
 }
 
-func (c Cut) key() (key [MaxProcesses]int16) {
+func (c Cut) key() (key [maxProcesses]int16) {
 	for p, n := range c {
 		key[p] = int16(n)
 	}

@@ -6,8 +6,8 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// MaxOutcomes is how many outcomes an exercise may have.
-const MaxOutcomes = 10_000
+// maxOutcomes is how many outcomes an exercise may have.
+const maxOutcomes = 10_000
 
 // Outcome is one way in which the snapshot of an exercise ends.
 type Outcome struct {
@@ -40,9 +40,9 @@ type solver struct {
 func (x *Exercise) Solve() (*Solution, error) {
 	s := newSolver(x)
 	usual := s.tokensFirst()
-	if s.choose(s.free); len(s.found) > MaxOutcomes {
+	if s.choose(s.free); len(s.found) > maxOutcomes {
 		return nil, pkg.Errorf("the exercise has more than %d outcomes: use fewer messages, "+
-			"or set speeds that decide the races", MaxOutcomes)
+			"or set speeds that decide the races", maxOutcomes)
 	}
 	others := slices.DeleteFunc(s.found, func(taken []int) bool { return slices.Equal(taken, usual) })
 	races := sliceutil.Where(s.free, func(c int) bool { return usual[c] == 0 })
@@ -102,7 +102,7 @@ func (s *solver) choose(free []int) {
 	if s.taken[c] = 0; slices.Contains(s.firstTokens(), -1) {
 		least = all
 	}
-	for n := least; n <= all && len(s.found) <= MaxOutcomes; n++ {
+	for n := least; n <= all && len(s.found) <= maxOutcomes; n++ {
 		s.taken[c] = n
 		s.choose(free[1:])
 	}

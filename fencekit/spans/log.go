@@ -317,13 +317,13 @@ func (b *builder) oddities() []string {
 	all, n := slices.Clone(b.problems), 0
 	for _, s := range b.spans {
 		for _, note := range s.notes {
-			if n++; n <= MaxErrors {
+			if n++; n <= maxErrors {
 				all = append(all, fmt.Sprintf("span %q of %q: %s", textfile.Clip(s.thread), textfile.Clip(s.service), note))
 			}
 		}
 	}
-	if n > MaxErrors {
-		all = append(all, fmt.Sprintf("and %d more notes on spans; see the table of all events", n-MaxErrors))
+	if n > maxErrors {
+		all = append(all, fmt.Sprintf("and %d more notes on spans; see the table of all events", n-maxErrors))
 	}
 	return all
 }

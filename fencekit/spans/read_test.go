@@ -83,8 +83,8 @@ func checkError(t *testing.T, read func(io.Reader, string) (*trace.Log, error), 
 func TestErrorsAreAllReportedUpToALimit(t *testing.T) {
 	_, err := Read(strings.NewReader(strings.Repeat("{}\n", 30)), "trace.json")
 	lines := strings.Split(err.Error(), "\n")
-	if want := "trace.json: and 10 more of the kind"; len(lines) != MaxErrors+1 || lines[MaxErrors] != want {
-		t.Errorf("got %d lines, the last %q; want %d and %q", len(lines), lines[len(lines)-1], MaxErrors+1, want)
+	if want := "trace.json: and 10 more of the kind"; len(lines) != maxErrors+1 || lines[maxErrors] != want {
+		t.Errorf("got %d lines, the last %q; want %d and %q", len(lines), lines[len(lines)-1], maxErrors+1, want)
 	}
 }
 

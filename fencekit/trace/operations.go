@@ -15,9 +15,9 @@ type Operation struct {
 	Failed        bool
 	Message       string // of its status
 	Untimed       bool   // its start or its end is unknown
-	Parent        *Operation
+	parent        *Operation
 	Links         []*Operation // the spans that it links to
-	Linked        bool         // it has no parent of its own, so Parent is a span that it links to
+	linked        bool         // it has no parent of its own, so parent is a span that it links to
 	Depth         int
 
 	children []*Operation
@@ -29,7 +29,7 @@ func (l *Log) Operations() []*Operation { return listDepthFirst(readSpans(l)) }
 
 // Label returns the span's name for a row of a waterfall.
 func (s *Operation) Label() string {
-	if s.Linked {
+	if s.linked {
 		return s.Name + " (link)"
 	}
 	return s.Name
@@ -56,7 +56,7 @@ func readSpans(l *Log) (all []*Operation) {
 		case KindBegin:
 			s.Start, s.End, s.Moved, s.Untimed = e.At, e.At, e.At-e.Clock, e.IsUntimed()
 			first, _, _ := strings.Cut(e.First("after"), ",")
-			s.Parent = cmp.Or(s.Parent, byStart[first])
+			s.parent = cmp.Or(s.parent, byStart[first])
 			all = append(all, s)
 			s.order, byStart[e.First("id")] = len(all), s
 		case KindEnd:
@@ -79,7 +79,7 @@ func (s *Operation) receive(kind string, from *Operation) {
 	case kind == "link":
 		s.Links = append(s.Links, from)
 	default:
-		s.Parent = cmp.Or(s.Parent, from)
+		s.parent = cmp.Or(s.parent, from)
 	}
 }
 
@@ -89,23 +89,23 @@ func listDepthFirst(all []*Operation) (listed []*Operation) {
 	var stack []*Operation
 	for _, s := range slices.Backward(all) {
 		isEarlier := func(other *Operation) bool { return other != nil && 0 < other.order && other.order < s.order }
-		if !isEarlier(s.Parent) {
-			s.Parent = nil
+		if !isEarlier(s.parent) {
+			s.parent = nil
 		}
-		if i := slices.IndexFunc(s.Links, isEarlier); s.Parent == nil && i >= 0 {
-			s.Parent, s.Linked = s.Links[i], true
+		if i := slices.IndexFunc(s.Links, isEarlier); s.parent == nil && i >= 0 {
+			s.parent, s.linked = s.Links[i], true
 		}
-		if s.Parent == nil {
+		if s.parent == nil {
 			stack = append(stack, s)
 		} else {
-			s.Parent.children = append(s.Parent.children, s)
+			s.parent.children = append(s.parent.children, s)
 		}
 	}
 	for len(stack) > 0 {
 		s := stack[len(stack)-1]
 		stack = append(stack[:len(stack)-1], s.children...)
-		if s.Parent != nil {
-			s.Depth = s.Parent.Depth + 1
+		if s.parent != nil {
+			s.Depth = s.parent.Depth + 1
 		}
 		listed = append(listed, s)
 	}

@@ -18,14 +18,14 @@ const (
 	Destroyed                       // it overwrites another client's value that has a higher token
 )
 
-// IsAborted reports whether the write is never sent.
-func (o Outcome) IsAborted() bool { return o == LateAborted || o == GoodAborted }
+// isAborted reports whether the write is never sent.
+func (o Outcome) isAborted() bool { return o == LateAborted || o == GoodAborted }
 
-// IsRefused reports whether the resource refuses the write.
-func (o Outcome) IsRefused() bool { return o == LateRefused || o == GoodRefused }
+// isRefused reports whether the resource refuses the write.
+func (o Outcome) isRefused() bool { return o == LateRefused || o == GoodRefused }
 
 // IsApplied reports whether the resource stores the write.
-func (o Outcome) IsApplied() bool { return !o.IsAborted() && !o.IsRefused() }
+func (o Outcome) IsApplied() bool { return !o.isAborted() && !o.isRefused() }
 
 // Circumstances are the facts that decide the [Outcome] of a write.
 type Circumstances struct {
@@ -98,8 +98,8 @@ func (s *Story) WritesIf(isSent func(*JudgedWrite) bool) []JudgedWrite {
 		for ; granted < len(s.Leases) && s.Leases[granted].Seq < a.Seq; granted++ {
 			leases[grant{s.Leases[granted].Holder, s.Leases[granted].Token}] = &s.Leases[granted]
 		}
-		for ; read < len(s.Reads) && s.Reads[read].Seq < a.Seq; read++ {
-			r := &s.Reads[read]
+		for ; read < len(s.reads) && s.reads[read].Seq < a.Seq; read++ {
+			r := &s.reads[read]
 			lastRead[object{r.Actor, r.Object, r.By}] = r.Seq
 		}
 		w.Arrival, w.Under, w.IsRefused, w.IsLive = a, leases[grant{a.By, a.Token}], a.Fate == Refused, a.Live

@@ -19,7 +19,7 @@ type Story struct {
 	Aborts    []Abort
 	Sends     []Send
 	Arrivals  []Arrival // writes at a resource
-	Reads     []Reading
+	reads     []reading
 	Failovers []Failover
 
 	// Races are the times at which two or more clients believe that they hold the same lock, whichever lock it is:
@@ -140,8 +140,8 @@ type Arrival struct {
 	Highest                      int64 // of a refused write: the highest token that the resource had seen
 }
 
-// Reading is a client's read of an object at a resource, which is its Actor.
-type Reading struct {
+// reading is a client's read of an object at a resource, which is its Actor.
+type reading struct {
 	Actor, By, Object string
 	Seq               int
 }

@@ -62,7 +62,7 @@ func (t *teller) event(i int, e Event) {
 	case KindApplied, KindRefused:
 		t.write(e)
 	case KindRead:
-		t.Reads = append(t.Reads, Reading{Actor: e.Actor, By: e.First("by"), Object: e.First("obj"), Seq: e.Seq})
+		t.reads = append(t.reads, reading{Actor: e.Actor, By: e.First("by"), Object: e.First("obj"), Seq: e.Seq})
 		if t.fencesReadOf(e.First("by")) {
 			t.see(e)
 		}

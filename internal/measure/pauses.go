@@ -56,15 +56,15 @@ func (s Settings) validate() error {
 
 // A Pause is one late return from a sleep.
 type Pause struct {
-	Start  time.Duration // when the sleep should have returned, since the recording began
-	Length time.Duration // how much later it did
+	start  time.Duration // when the sleep should have returned, since the recording began
+	length time.Duration // how much later it did
 }
 
 // A Recording is what a run of the loop saw.
 type Recording struct {
 	Pauses  []Pause
-	Elapsed time.Duration
-	Running time.Duration // what of it was no pause: a rate of pauses is counted against this
+	elapsed time.Duration
+	running time.Duration // what of it was no pause: a rate of pauses is counted against this
 
 	settings Settings
 	began    time.Time
@@ -90,26 +90,26 @@ func Pauses(ctx context.Context, s Settings) (Recording, error) {
 func record(ctx context.Context, s Settings, now func() time.Time, sleep func(time.Duration)) Recording {
 	r := Recording{settings: s, began: now()}
 	var paused time.Duration
-	for told := -1; r.Elapsed < s.Duration && ctx.Err() == nil && len(r.Pauses) < maxPauses; {
-		due := r.Elapsed + s.Interval
+	for told := -1; r.elapsed < s.Duration && ctx.Err() == nil && len(r.Pauses) < maxPauses; {
+		due := r.elapsed + s.Interval
 		sleep(s.Interval)
-		r.Elapsed = now().Sub(r.began)
-		if late := r.Elapsed - due; late >= s.Threshold {
+		r.elapsed = now().Sub(r.began)
+		if late := r.elapsed - due; late >= s.Threshold {
 			r.Pauses, paused = append(r.Pauses, Pause{due, late}), paused+late
 		}
-		if done := int(min(r.Elapsed, s.Duration).Seconds()); done > told && s.Progress != nil {
+		if done := int(min(r.elapsed, s.Duration).Seconds()); done > told && s.Progress != nil {
 			s.Progress(done, int(s.Duration.Seconds()))
-			told, r.Elapsed = done, now().Sub(r.began) // a slow terminal is no pause of the machine
+			told, r.elapsed = done, now().Sub(r.began) // a slow terminal is no pause of the machine
 		}
 	}
-	r.Running = r.Elapsed - paused
+	r.running = r.elapsed - paused
 	return r
 }
 
 // String sums the recording up in a line.
 func (r Recording) String() string {
-	text := fmt.Sprintf("pauses of %v or more in %v: %d", r.settings.Threshold, r.Elapsed.Round(time.Millisecond), len(r.Pauses))
-	longest := sliceutil.MaxOf(r.Pauses, func(p Pause) time.Duration { return p.Length })
+	text := fmt.Sprintf("pauses of %v or more in %v: %d", r.settings.Threshold, r.elapsed.Round(time.Millisecond), len(r.Pauses))
+	longest := sliceutil.MaxOf(r.Pauses, func(p Pause) time.Duration { return p.length })
 	switch len(r.Pauses) {
 	case 0:
 		return text + "; record for longer, under load, or with a lower threshold"
@@ -127,12 +127,12 @@ func (r Recording) WriteCSV(w io.Writer) error {
 	fmt.Fprintf(b, "# machine: %d cores, %s/%s, %s\n", runtime.NumCPU(), runtime.GOOS, runtime.GOARCH, runtime.Version())
 	fmt.Fprintf(b, "# date: %s\n", r.began.UTC().Format(time.DateOnly))
 	fmt.Fprintf(b, "# load: %s\n", s.Load)
-	fmt.Fprintf(b, "# elapsed: %v\n", r.Elapsed.Round(time.Millisecond))
-	fmt.Fprintf(b, "# recorded: %v\n", max(r.Running.Round(time.Millisecond), time.Millisecond))
+	fmt.Fprintf(b, "# elapsed: %v\n", r.elapsed.Round(time.Millisecond))
+	fmt.Fprintf(b, "# recorded: %v\n", max(r.running.Round(time.Millisecond), time.Millisecond))
 	fmt.Fprintf(b, "# threshold: %v\n", s.Threshold)
 	fmt.Fprintln(b, "pause_ms,start_ms")
 	for _, p := range r.Pauses {
-		fmt.Fprintf(b, "%.3f,%.3f\n", p.Length.Seconds()*1e3, p.Start.Seconds()*1e3)
+		fmt.Fprintf(b, "%.3f,%.3f\n", p.length.Seconds()*1e3, p.start.Seconds()*1e3)
 	}
 	return b.Flush()
 }

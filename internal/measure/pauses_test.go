@@ -29,8 +29,8 @@ func (s *scripted) sleep(d time.Duration) {
 func TestExactlyTheLateReturnsAreWrittenAndReadBack(t *testing.T) {
 	c := &scripted{late: []time.Duration{0, ms - 1000, ms, 0, 5 * ms}}
 	r := record(t.Context(), Settings{Duration: 20 * ms, Interval: ms, Threshold: ms}, c.now, c.sleep)
-	if want := []Pause{{4*ms - 1000, ms}, {7*ms - 1000, 5 * ms}}; !slices.Equal(r.Pauses, want) || r.Elapsed != 21*ms-1000 {
-		t.Errorf("got %v in %v, want %v", r.Pauses, r.Elapsed, want)
+	if want := []Pause{{4*ms - 1000, ms}, {7*ms - 1000, 5 * ms}}; !slices.Equal(r.Pauses, want) || r.elapsed != 21*ms-1000 {
+		t.Errorf("got %v in %v, want %v", r.Pauses, r.elapsed, want)
 	}
 	var text strings.Builder
 	if err := r.WriteCSV(&text); err != nil {
@@ -60,7 +60,7 @@ func TestInterruptionKeepsThePausesAndProgressIsNone(t *testing.T) {
 func TestMemoryIsBounded(t *testing.T) {
 	var c scripted
 	r := record(t.Context(), Settings{Duration: time.Hour, Interval: ms, Threshold: ms}, c.now, func(d time.Duration) { c.sleep(2 * d) })
-	if len(r.Pauses) != maxPauses || r.Running != maxPauses*ms || !strings.Contains(r.String(), "raise the threshold") {
+	if len(r.Pauses) != maxPauses || r.running != maxPauses*ms || !strings.Contains(r.String(), "raise the threshold") {
 		t.Errorf("got %v", r)
 	}
 }

@@ -14,8 +14,8 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// MaxOperations limits the operations on one key. Porcupine keeps a bit for each of them in every state that it visits.
-const MaxOperations = 20_000
+// maxOperations limits the operations on one key. Porcupine keeps a bit for each of them in every state that it visits.
+const maxOperations = 20_000
 
 const maxHeap = 1 << 30
 
@@ -70,8 +70,8 @@ func byKey(ops []*operation) (keys [][]*operation) {
 }
 
 func (h History) checkKey(ctx context.Context, ops []*operation) (r Result) {
-	if len(ops) > MaxOperations {
-		r.Sentence = fmt.Sprintf("%s: too many operations on one key: must be %d at most", ops[MaxOperations].place, MaxOperations)
+	if len(ops) > maxOperations {
+		r.Sentence = fmt.Sprintf("%s: too many operations on one key: must be %d at most", ops[maxOperations].place, maxOperations)
 		return r
 	}
 	model, limits := h.porcupine(), budget{ctx: ctx}

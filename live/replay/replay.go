@@ -13,8 +13,8 @@ import (
 	"fence/live/worker"
 )
 
-// MaxClients is the most clients that a schedule may have, since each is a process.
-const MaxClients = 64
+// maxClients is the most clients that a schedule may have, since each is a process.
+const maxClients = 64
 
 // longLease is the length of the leases that are not to expire.
 const longLease = time.Hour
@@ -73,9 +73,9 @@ func Supported(s *lease.Schedule, posture lease.Posture) error {
 	switch p := s.Params; {
 	case posture.Rule.Needs() != "":
 		return fmt.Errorf("the posture %s needs %s; use fencing", posture.Name, posture.Rule.Needs())
-	case len(s.Clients) > MaxClients:
+	case len(s.Clients) > maxClients:
 		return fmt.Errorf("the schedule has %d clients, and each needs a process; use at most %d", len(s.Clients),
-			MaxClients)
+			maxClients)
 	case p.Failover != lease.NoFailover:
 		parameter = "failover"
 	case p.ReadModifyWrite:

@@ -20,7 +20,7 @@ import (
 // A RareAnswer is the answer of a table of rare sampling.
 type RareAnswer struct {
 	Sentences []string // about the worst kind of damage; the first is the answer
-	Others    []string // about the other kinds
+	others    []string // about the other kinds
 	Row       int      // the row that the text is mostly about
 	// Harms holds the kinds of harm that the parameters allow. The first is the worst in that row.
 	Harms []lease.Counter
@@ -28,7 +28,7 @@ type RareAnswer struct {
 
 // Text returns all sentences of the answer.
 func (a RareAnswer) Text() string {
-	return strings.Join(slices.Concat(a.Sentences, a.Others), " ")
+	return strings.Join(slices.Concat(a.Sentences, a.others), " ")
 }
 
 // answer returns the answer that consists of some sentences about a row. It skips empty ones.
@@ -96,7 +96,7 @@ func RareCompareAnswer(f frame.Frame, params ...*lease.Params) RareAnswer {
 			trySmallerMargin)
 	}
 	answer := v.answer(sentences, row)
-	answer.Others = slices.Concat(sliceutil.Map(harms[1:], v.byPostures)...)
+	answer.others = slices.Concat(sliceutil.Map(harms[1:], v.byPostures)...)
 	return answer
 }
 

@@ -39,7 +39,7 @@ func RareMarginAnswer(f frame.Frame, params ...*lease.Params) RareAnswer {
 	answer := v.answer(sentences, row)
 	for _, rows := range curves[1:] {
 		sentences, _ := v.marginVerdict(rows)
-		answer.Others = append(answer.Others, "With "+v.phrase(rows[0])+", "+sentences[0])
+		answer.others = append(answer.others, "With "+v.phrase(rows[0])+", "+sentences[0])
 	}
 	return answer
 }

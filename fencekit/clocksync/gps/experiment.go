@@ -73,7 +73,7 @@ type attempt struct {
 
 func (e Experiment) solve(signals []Signal) (attempt, error) {
 	if e.TrustClock {
-		fix, err := SolveTrustingClock(signals)
+		fix, err := solveTrustingClock(signals)
 		return attempt{Fix: fix}, err
 	}
 	// The length of k standard normal errors exceeds √k + 5 with a chance below exp(−5²/2): four false alarms in a million.

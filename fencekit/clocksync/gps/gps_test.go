@@ -50,7 +50,7 @@ func ExampleSolve() {
 }
 
 func TestTenMetresAre33Nanoseconds(t *testing.T) {
-	if got := LightTime(10); got != 33 {
+	if got := lightTime(10); got != 33 {
 		t.Errorf("got %v", got)
 	}
 }
@@ -89,7 +89,7 @@ func TestThreeSatellitesNeedAPerfectClock(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 	// 1 µs is 299.8 m of range, and twice that in height, since sin 30° = 1/2.
-	if got := must(SolveTrustingClock(sky.Signals(Point{}, time.Microsecond))).Position; math.Abs(got.Z+599.6) > 0.1 {
+	if got := must(solveTrustingClock(sky.Signals(Point{}, time.Microsecond))).Position; math.Abs(got.Z+599.6) > 0.1 {
 		t.Errorf("got %v", got)
 	}
 }

@@ -82,7 +82,9 @@ func (e Experiment) summary(all []attempt, dop DOP) (frame.Frame, error) {
 			rms(func(a attempt) float64 { return a.Position.Z }), rms(e.clockError)))
 }
 
-func (e Experiment) clockError(a attempt) float64 { return nanoseconds(Metres(e.Offset) - a.Bias) }
+func (e Experiment) clockError(a attempt) float64 {
+	return nanoseconds(lightDistance(e.Offset) - a.Bias)
+}
 
 func (a attempt) status() string {
 	switch {

@@ -36,7 +36,7 @@ type Sky []Satellite
 func (sky Sky) Signals(at Point, offset time.Duration) []Signal {
 	return sliceutil.Map(sky, func(s Satellite) Signal {
 		from := s.Position()
-		return Signal{from, r3.Norm(r3.Sub(from, at)) + Metres(offset)}
+		return Signal{from, r3.Norm(r3.Sub(from, at)) + lightDistance(offset)}
 	})
 }
 

@@ -18,11 +18,11 @@ const pkg usererr.Op = "gps"
 // C is the speed of light in metres a second.
 const C = 299_792_458
 
-// Metres returns how far light travels in a time.
-func Metres(d time.Duration) float64 { return C * d.Seconds() }
+// lightDistance returns how far light travels in a time.
+func lightDistance(d time.Duration) float64 { return C * d.Seconds() }
 
-// LightTime returns how long light takes for a distance, to the nearest nanosecond: 33 ns for 10 m.
-func LightTime(metres float64) time.Duration { return time.Duration(math.Round(nanoseconds(metres))) }
+// lightTime returns how long light takes for a distance, to the nearest nanosecond: 33 ns for 10 m.
+func lightTime(metres float64) time.Duration { return time.Duration(math.Round(nanoseconds(metres))) }
 
 func nanoseconds(metres float64) float64 { return metres * 1e9 / C }
 
@@ -46,7 +46,7 @@ type Fix struct {
 }
 
 // Offset returns Δr: how far the receiver's clock is ahead.
-func (f Fix) Offset() time.Duration { return LightTime(f.Bias) }
+func (f Fix) Offset() time.Duration { return lightTime(f.Bias) }
 
 // DOP is the dilution of precision: the factors by which the geometry multiplies the standard deviation of a range.
 type DOP struct{ Horizontal, Vertical, Time, Geometric float64 }
@@ -83,9 +83,9 @@ func Solve(signals []Signal) (Fix, error) {
 	return leastSquares(signals, 4)
 }
 
-// SolveTrustingClock takes Δr to be 0, so that three satellites are enough. It searches from the origin and so finds the
-// solution on the ground. Each microsecond by which the clock is wrong adds 300 m to every range.
-func SolveTrustingClock(signals []Signal) (Fix, error) {
+// solveTrustingClock takes Δr to be 0, so that three satellites are enough. It searches from the origin and so finds
+// the solution on the ground. Each microsecond by which the clock is wrong adds 300 m to every range.
+func solveTrustingClock(signals []Signal) (Fix, error) {
 	if err := usable(signals, 3, "x, y and z"); err != nil {
 		return Fix{}, err
 	}

@@ -9,7 +9,7 @@ import (
 
 // A Count is a caveat that counts unusual runs or takeovers of a row.
 type Count struct {
-	Kind               string
+	kind               string
 	Prefix             string // of the columns that it concerns
 	noun, text, remedy string
 }
@@ -36,11 +36,11 @@ func (c Count) Notes(count, settings int) []frame.Note {
 	if settings != 1 { // a caption gives only the largest
 		subject = "up to " + subject + " per setting"
 	}
-	return CaveatNotes(Caveat{Kind: c.Kind, Size: float64(count), Fact: subject + " " + c.text, Remedy: c.remedy})
+	return CaveatNotes(Caveat{Kind: c.kind, Size: float64(count), Fact: subject + " " + c.text, Remedy: c.remedy})
 }
 
 // CountingKinds are the kinds of the notes that [SummedCounts] replaces.
-var CountingKinds = []string{Hung, Unfinished, Undecided, NoLeader, Waited, Outlasted, RareFault, RareFaultCaveat}
+var CountingKinds = []string{Hung, Unfinished, Undecided, NoLeader, Waited, Outlasted, RareFault, rareFaultCaveat}
 
 // SummedCounts returns the notes that count runs or takeovers, for a cell that pools some rows of a column. runs is the
 // number of runs in those rows, and settings the number of pooled rows.
@@ -60,7 +60,7 @@ func SummedCounts(c frame.Column, rows []int, runs float64, settings int) (summe
 	}
 	for _, count := range []Count{RunsWithoutLeader, UnelectedRuns, WaitingTakeovers, UnfinishedTakeovers} {
 		if strings.HasPrefix(c.Name, count.Prefix) {
-			summed = append(summed, count.Notes(int(sum(OfKind(notes, count.Kind))), settings)...)
+			summed = append(summed, count.Notes(int(sum(OfKind(notes, count.kind))), settings)...)
 		}
 	}
 	for _, fault := range Texts(notes, RareFault) {

@@ -54,7 +54,7 @@ const (
 	WarmUp      = "warm-up"      // the row's trials ran for Value seconds before they were counted; omitted for 0
 	RareFault   = "rare fault"   // only Value runs had the recurring fault Text; see RareFaultNotes
 
-	RareFaultCaveat = "few faults" // Text is the caveat that goes with RareFault
+	rareFaultCaveat = "few faults" // Text is the caveat that goes with RareFault
 
 	// These are only in the columns that they concern.
 

@@ -20,7 +20,7 @@ func RareFaultNotes(fault string, runs float64) []frame.Note {
 		return nil
 	}
 	fact := fmt.Sprintf("fewer than %d runs had %s, so the intervals may omit their effect", LeastRunsWithFault, fault)
-	notes := CaveatNotes(Caveat{Kind: RareFaultCaveat, Fact: fact, Remedy: "raise runs or lead"})
+	notes := CaveatNotes(Caveat{Kind: rareFaultCaveat, Fact: fact, Remedy: "raise runs or lead"})
 	return append(notes, frame.Note{Kind: RareFault, Text: fault, Value: runs})
 }
 

@@ -115,5 +115,5 @@ func (t *Table) addHead(from *Table, column int, head string) {
 	t.Head = append(t.Head, head)
 	t.Right = append(t.Right, from.Right[column])
 	t.Names = append(t.Names, from.Names[column])
-	t.Meanings = append(t.Meanings, from.Meanings[column])
+	t.meanings = append(t.meanings, from.meanings[column])
 }

@@ -111,7 +111,7 @@ func (t *Table) pick(columns []int) *Table {
 	picked.Right = sliceutil.Map(columns, func(i int) bool { return t.Right[i] })
 	if t.Names != nil {
 		picked.Names = sliceutil.Map(columns, func(i int) string { return t.Names[i] })
-		picked.Meanings = sliceutil.Map(columns, func(i int) string { return t.Meanings[i] })
+		picked.meanings = sliceutil.Map(columns, func(i int) string { return t.meanings[i] })
 	}
 	if t.spans != nil {
 		picked.spans = sliceutil.Map(columns, func(i int) span { return t.spans[i] })

@@ -170,7 +170,7 @@ func (t *Table) HTML(details ...string) string {
 		return `style="text-align:left"`
 	}
 	tips := sliceutil.Map(sliceutil.UpTo(len(t.Head)), func(i int) string {
-		return strings.TrimSuffix(t.Names[i]+": "+t.Meanings[i], ": ")
+		return strings.TrimSuffix(t.Names[i]+": "+t.meanings[i], ": ")
 	})
 	b.WriteString("<table cellspacing=\"0\" cellpadding=\"6\">\n<thead>\n<tr>")
 	for i, head := range t.Head {

@@ -159,7 +159,7 @@ func (b *builder) add(t *Table, c frame.Column) {
 	}
 	t.Head = append(t.Head, head)
 	t.Names = append(t.Names, c.Name)
-	t.Meanings = append(t.Meanings, c.Meta.Meaning)
+	t.meanings = append(t.meanings, c.Meta.Meaning)
 	t.Right = append(t.Right, isNumeric(c) && !areNames)
 	reasons := evidence.MissingReasons(b.f, c.Name)
 	for row, isBaseline := range evidence.BaselineOf(b.f, c.Name).Rows {

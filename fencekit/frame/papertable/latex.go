@@ -15,7 +15,7 @@ type Table struct {
 	Caption         string
 	Label           string // the key for \ref; none if empty
 	Head            []string
-	Names, Meanings []string // of the columns in the frame; nil unless FromFrame made the table
+	Names, meanings []string // of the columns in the frame; nil unless FromFrame made the table
 	Rows            [][]string
 	Right           []bool   // by column: whether it holds numbers, which are right-aligned
 	Labels          int      // the number of leading columns that identify a row

@@ -26,7 +26,7 @@ func (c Cell) Notes(withNumbers bool) []frame.Note {
 	low, high := c.Limits()
 	notes := []frame.Note{{Kind: evidence.Recorded}}
 	if withNumbers && !math.IsNaN(high) && !math.IsInf(high, 0) {
-		notes[0] = c.Note(high)
+		notes[0] = c.note(high)
 	}
 	if c.IsLimitedByRecording() && high-low > wide*math.Abs(c.Value) {
 		notes = append(notes, evidence.CaveatNotes(TooShort)...)
@@ -37,9 +37,9 @@ func (c Cell) Notes(withNumbers bool) []frame.Note {
 // exactFields is the number of the fields in a note that keep all their digits. The next one counts the sections.
 const exactFields = 6
 
-// Note returns the note that stores the cell. high is the upper limit in the table. It identifies the cell, since cells
+// note returns the note that stores the cell. high is the upper limit in the table. It identifies the cell, since cells
 // that are computed from it inherit its notes. Files have the numbers in this order, so it must not change.
-func (c Cell) Note(high float64) frame.Note {
+func (c Cell) note(high float64) frame.Note {
 	fields := []float64{c.Value, c.Low, c.High, c.Least, c.Most, c.noise, float64(len(c.sections))}
 	var text []byte
 	for i, x := range slices.Concat(fields, c.sections, c.effects) {
@@ -96,7 +96,7 @@ func Converted(f frame.Frame, name, source string) frame.Frame {
 		if !ok || !(factor > 0) {
 			return evidence.OfKind(from.Notes(row), evidence.Recorded)
 		}
-		return []frame.Note{cell.Times(factor).Note(high)}
+		return []frame.Note{cell.Times(factor).note(high)}
 	}, name)
 }
 

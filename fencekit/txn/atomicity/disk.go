@@ -46,7 +46,7 @@ func (d *disk) at(host string) func(*os.File) file {
 	}
 }
 
-func (c *cached) isJournal() bool { return filepath.Base(c.Name()) == JournalName }
+func (c *cached) isJournal() bool { return filepath.Base(c.Name()) == journalName }
 
 func (d *disk) crashed() bool { return d.crashAt > 0 && len(d.steps) >= d.crashAt }
 

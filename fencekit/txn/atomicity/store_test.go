@@ -24,7 +24,7 @@ func Example() {
 	s.Begin() // a child
 	fmt.Println(errors.Join(s.Set("x", 1), s.Set("y", 2), s.Set("x", 4)), s.Commit(), s)
 	fmt.Println(s.Abort(), s)
-	text, _ := os.ReadFile(filepath.Join(dir, JournalName))
+	text, _ := os.ReadFile(filepath.Join(dir, journalName))
 	for line := range strings.Lines(string(text)) {
 		fmt.Print(strings.TrimSpace(line[9:]), " ")
 	}
@@ -99,7 +99,7 @@ func TestTheLogWinsWhereCommitsAreExpected(t *testing.T) {
 
 func opened(t *testing.T, m Method, journal string) (*Store, error) {
 	dir := t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, JournalName), []byte(journal), 0o666); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, journalName), []byte(journal), 0o666); err != nil {
 		t.Fatal(err)
 	}
 	s, err := Open(dir, m, xy...)

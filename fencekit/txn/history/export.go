@@ -16,8 +16,9 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// MaxElements limits the list elements that the reads of an exported history return. Each read repeats all earlier versions of its item.
-const MaxElements = 50_000_000
+// maxElements limits the list elements that the reads of an exported history return. Each read repeats all earlier
+// versions of its item.
+const maxElements = 50_000_000
 
 // syntax is how EDN and JSON differ.
 type syntax struct {
@@ -110,8 +111,8 @@ func (x *exporter) prepare() error {
 			x.registers = x.registers || x.rank[o.Saw] == 0 && x.txnOf(o.Saw).Status != Aborted
 		}
 	}
-	if elements > MaxElements && !x.registers {
-		return fmt.Errorf("its reads would return %d list elements: must be %d at most", elements, MaxElements)
+	if elements > maxElements && !x.registers {
+		return fmt.Errorf("its reads would return %d list elements: must be %d at most", elements, maxElements)
 	}
 	return x.keepsViolation()
 }

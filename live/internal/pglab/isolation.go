@@ -64,18 +64,18 @@ func randomProbe(seed uint64, n int) probe {
 type Observation struct {
 	Probe, Level         string
 	Allowed              bool       // the manual allows an anomaly here
-	Histories, Anomalies int        // those that were run, and those that are not serialisable
-	Failures             int        // transactions that the server aborted
+	histories, Anomalies int        // those that were run, and those that are not serialisable
+	failures             int        // transactions that the server aborted
 	Log                  *trace.Log // the first anomaly, or else the last history
 }
 
-// MaxRandom limits the random histories of Isolation.
-const MaxRandom = 100_000
+// maxRandom limits the random histories of Isolation.
+const maxRandom = 100_000
 
 // Isolation runs the classic anomalies and so many random interleavings at each isolation level, and judges what the server answered.
 func Isolation(ctx context.Context, server *servers.Server, seed uint64, random int) (all []Observation, err error) {
-	if random < 1 || random > MaxRandom {
-		return nil, fmt.Errorf("%d random histories: must be from 1 to %d", random, MaxRandom)
+	if random < 1 || random > maxRandom {
+		return nil, fmt.Errorf("%d random histories: must be from 1 to %d", random, maxRandom)
 	}
 	err = inLab(ctx, server, func(l *lab) {
 		l.admin.do("CREATE TABLE items (name text PRIMARY KEY, version bigint, writer text); INSERT INTO items VALUES ('x'), ('y')")
@@ -91,11 +91,11 @@ func Isolation(ctx context.Context, server *servers.Server, seed uint64, random 
 
 func (l *lab) observe(sessions []*session, p probe, level int) Observation {
 	o := Observation{Probe: p.name, Level: levels[level], Allowed: level < p.safeAt}
-	for ; o.Histories < len(p.scripts) && l.ctx.Err() == nil; o.Histories++ {
+	for ; o.histories < len(p.scripts) && l.ctx.Err() == nil; o.histories++ {
 		l.admin.do("UPDATE items SET version = 0, writer = $1", history.Initial)
 		run := interleaving{lab: l, log: trace.New(trace.Header{Family: "txn"})}
-		run.play(sessions, o.Level, p.scripts[o.Histories])
-		if o.Failures += run.failures; o.Anomalies == 0 {
+		run.play(sessions, o.Level, p.scripts[o.histories])
+		if o.failures += run.failures; o.Anomalies == 0 {
 			o.Log = run.log
 		}
 		switch v := history.Serialisable(run.log); v.Outcome {
@@ -114,7 +114,7 @@ func IsolationFrame(all []Observation) (frame.Frame, error) {
 		frame.ColumnOf("probe", all, func(o Observation) string { return o.Probe }),
 		frame.ColumnOf("isolation", all, func(o Observation) string { return o.Level }),
 		frame.ColumnOf("manual_allows", all, func(o Observation) bool { return o.Allowed }),
-		frame.ColumnOf("histories", all, func(o Observation) int64 { return int64(o.Histories) }),
+		frame.ColumnOf("histories", all, func(o Observation) int64 { return int64(o.histories) }),
 		frame.ColumnOf("not_serialisable", all, func(o Observation) int64 { return int64(o.Anomalies) }),
-		frame.ColumnOf("aborted_by_server", all, func(o Observation) int64 { return int64(o.Failures) }))
+		frame.ColumnOf("aborted_by_server", all, func(o Observation) int64 { return int64(o.failures) }))
 }

@@ -70,14 +70,14 @@ func Tokens(ctx context.Context, server *servers.Server) (frame.Frame, error) {
 	return t.Frame()
 }
 
-// MaxWrites limits the writes of Cost.
-const MaxWrites = 1_000_000
+// maxWrites limits the writes of Cost.
+const maxWrites = 1_000_000
 
 // Cost times transactions of one write. The methods take turns, so that the load of the machine falls on all alike.
 // The columns are method, median_us, and ratio to the unfenced table.
 func Cost(ctx context.Context, server *servers.Server, writes int) (frame.Frame, error) {
-	if writes < 1 || writes > MaxWrites {
-		return frame.Frame{}, fmt.Errorf("%d writes: must be from 1 to %d", writes, MaxWrites)
+	if writes < 1 || writes > maxWrites {
+		return frame.Frame{}, fmt.Errorf("%d writes: must be from 1 to %d", writes, maxWrites)
 	}
 	times := map[string][]time.Duration{}
 	err := inLab(ctx, server, func(l *lab) {

@@ -1,0 +1,4 @@
+package frame
+
+// MaxColumns is for the tests in package frame_test.
+const MaxColumns = maxColumns
