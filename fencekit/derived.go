@@ -29,7 +29,7 @@ func WithNormalised(f, unfiltered frame.Frame, names ...string) (_ frame.Frame, 
 	return f, nil
 }
 
-// withComputed is WithNormalised for one estimate.
+// withComputed is like WithNormalised for one estimate.
 func withComputed(f, unfiltered frame.Frame, name string) (_ frame.Frame, err error) {
 	if slices.ContainsFunc(f.Columns(), func(column string) bool { return colname.Same(column, name) }) {
 		return f, nil
@@ -79,8 +79,8 @@ func readEstimates(f frame.Frame, name string) (all []limits) {
 	return all
 }
 
-// over divides two intervals, which allows for any correlation. The result has limits only if b is surely positive.
-func (a limits) over(b limits) limits {
+// divide returns a/b, with limits that allow for any correlation. The result has limits only if b is surely positive.
+func (a limits) divide(b limits) limits {
 	switch {
 	case b.Estimate == 0:
 		return limits{math.NaN(), math.NaN(), math.NaN()}
@@ -128,7 +128,7 @@ func withPerMillion(f frame.Frame, name, counter string) (frame.Frame, error) {
 		return f, errors.New("it needs the means of sent and of a counter of locks, such as work_destroyed")
 	}
 	for row, s := range sent {
-		rates[row] = rates[row].over(limits{s.Estimate / 1e6, s.Low / 1e6, s.High / 1e6})
+		rates[row] = rates[row].divide(limits{s.Estimate / 1e6, s.Low / 1e6, s.High / 1e6})
 	}
 	like := frame.Column{Name: name, Meta: frame.Meta{Meaning: counter + " per million writes sent",
 		Method: "ratio of sums over the runs; its limits divide those of the two means"}}

@@ -48,7 +48,7 @@ func withDifference(f, unfiltered frame.Frame, measure string) (_ frame.Frame, e
 		return f, err
 	}
 	all, isBaseline := readEstimates(f, measure), evidence.BaselineOf(f, columns[i].Name).Rows
-	correlations, notes := readNoted(f, evidence.Correlation, measure), make([][]frame.Note, f.Rows())
+	correlations, notes := readNoteValues(f, evidence.Correlation, measure), make([][]frame.Note, f.Rows())
 	source := frame.Must(f.Column(measure))
 	for row, a := range all {
 		b := baselines[row]
@@ -101,9 +101,9 @@ func (a limits) minus(b limits, correlation float64) limits {
 	return limits{d, d - width(a.Estimate-a.Low, b.High-b.Estimate), d + width(a.High-a.Estimate, b.Estimate-b.Low)}
 }
 
-// readNoted returns each row's value of a note in the column aborted. It is NaN if the row has none, or several because
-// it summarises other rows.
-func readNoted(f frame.Frame, kind, text string) []float64 {
+// readNoteValues returns each row's value of a note in the column aborted. It is NaN if the row has none, or several
+// because it summarises other rows.
+func readNoteValues(f frame.Frame, kind, text string) []float64 {
 	values := slices.Repeat([]float64{math.NaN()}, f.Rows())
 	c, _ := f.Column("aborted") // without the column, no row has notes
 	for row := range values {
@@ -117,7 +117,7 @@ func readNoted(f frame.Frame, kind, text string) []float64 {
 
 // withAbortsPerTrial adds the mean number of aborted writes in a trial.
 func withAbortsPerTrial(f frame.Frame) (frame.Frame, error) {
-	totals, meanSquares := readFloats(f, "aborted", "trials"), readNoted(f, evidence.MeanSquare, "")
+	totals, meanSquares := readFloats(f, "aborted", "trials"), readNoteValues(f, evidence.MeanSquare, "")
 	if totals == nil || slices.ContainsFunc(meanSquares, math.IsNaN) {
 		return f, errors.New("it needs the whole result of a sweep with a baseline, plain sampling and no " +
 			"unfinished holds; otherwise use abort_pct, abort_pct_diff or abort_pct_ratio")
@@ -136,5 +136,5 @@ func withAbortsPerTrial(f frame.Frame) (frame.Frame, error) {
 	like := frame.Column{Name: abortsPerTrial, Meta: frame.Meta{Unit: "writes per trial",
 		Meaning: "mean of aborted over the trials", Method: "mean over trials, 95 %"}}
 	f = withEstimates(f, like.WithRole(frame.Role{Kind: frame.RoleRate}), means, "aborted")
-	return recorded.Converted(f, abortsPerTrial, "abort_pct"), nil
+	return recorded.CopyCells(f, abortsPerTrial, "abort_pct"), nil
 }

@@ -68,7 +68,7 @@ func ratePerWrite(f frame.Frame, counter string) [][]float64 {
 	totals := readFloats(f, "trials", "sent", "aborted")
 	var rate [][]float64
 	if totals != nil {
-		rate = fromPerTrial(f, counter, func(row int) float64 {
+		rate = convertPerTrial(f, counter, func(row int) float64 {
 			return totals[0][row] / (totals[1][row] + totals[2][row])
 		})
 		widenLikeLateWrites(rate, f, perMillion.suffix)
@@ -92,9 +92,9 @@ func ratePerWrite(f frame.Frame, counter string) [][]float64 {
 func ratePerMillion(f frame.Frame, counter string) [][]float64 {
 	totals := readFloats(f, "trials", "sent")
 	if totals == nil {
-		return likeLateWrites(f, counter, perMillion.suffix)
+		return convertLikeLateWrites(f, counter, perMillion.suffix)
 	}
-	rate := fromPerTrial(f, counter, func(row int) float64 { return float64(1e6*totals[0][row]) / totals[1][row] })
+	rate := convertPerTrial(f, counter, func(row int) float64 { return float64(1e6*totals[0][row]) / totals[1][row] })
 	widenLikeLateWrites(rate, f, perMillion.suffix)
 	return rate
 }
@@ -103,13 +103,13 @@ func ratePerHour(f frame.Frame, counter string) [][]float64 {
 	if yearly := readRate(f, counter+perYear.suffix); yearly != nil {
 		return scaleRate(yearly, 1.0/duration.MeanYearHours)
 	}
-	return likeLateWrites(f, counter, perHour.suffix)
+	return convertLikeLateWrites(f, counter, perHour.suffix)
 }
 
 func ratePerYear(f frame.Frame, counter string) [][]float64 {
 	hourly := readRate(f, counter+perHour.suffix)
 	if hourly == nil {
-		hourly = likeLateWrites(f, counter, perHour.suffix)
+		hourly = convertLikeLateWrites(f, counter, perHour.suffix)
 	}
 	return scaleRate(hourly, duration.MeanYearHours)
 }
@@ -124,14 +124,14 @@ func scaleRate(rate [][]float64, factor float64) [][]float64 {
 	return rate
 }
 
-// likeLateWrites converts a counter's rate per trial to a unit in which the table has the rate of late writes. The
-// factor follows from the two rates of late writes, or from their upper limits if they are 0.
-func likeLateWrites(f frame.Frame, counter, suffix string) [][]float64 {
+// convertLikeLateWrites converts a counter's rate per trial to a unit in which the table has the rate of late writes.
+// The factor follows from the two rates of late writes, or from their upper limits if they are 0.
+func convertLikeLateWrites(f frame.Frame, counter, suffix string) [][]float64 {
 	converted, perTrial := readRate(f, "unlocked_applied"+suffix), readRate(f, "unlocked_applied_per_trial")
 	if converted == nil || perTrial == nil {
 		return nil
 	}
-	rate := fromPerTrial(f, counter, func(row int) float64 {
+	rate := convertPerTrial(f, counter, func(row int) float64 {
 		if perTrial[0][row] > 0 {
 			return converted[0][row] / perTrial[0][row]
 		}
@@ -161,8 +161,8 @@ func widenLikeLateWrites(rate [][]float64, f frame.Frame, suffix string) {
 	}
 }
 
-// fromPerTrial converts a counter's rate per trial to a unit that holds the given number of trials.
-func fromPerTrial(f frame.Frame, counter string, trials func(row int) float64) [][]float64 {
+// convertPerTrial converts a counter's rate per trial to a unit that holds the given number of trials.
+func convertPerTrial(f frame.Frame, counter string, trials func(row int) float64) [][]float64 {
 	rate := readRate(f, counter+"_per_trial")
 	if rate == nil {
 		return nil
@@ -210,7 +210,7 @@ func withRate(f frame.Frame, counter string, to conversion) frame.Frame {
 			return c.Notes(row)
 		}, name)
 	}
-	f = recorded.Converted(f, name, counter+"_per_trial")
+	f = recorded.CopyCells(f, name, counter+"_per_trial")
 	return evidence.MarkExact(f, []string{name}, isExact)
 }
 

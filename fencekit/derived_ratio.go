@@ -32,10 +32,10 @@ func withRatio(f, unfiltered frame.Frame, name string, sources []string) (frame.
 		case baseline.Rows[row] && !math.IsNaN(a.Estimate):
 			ratios[row] = limits{1, 1, 1}
 		case b.Low <= 0:
-			ratios[row] = a.over(b)
+			ratios[row] = a.divide(b)
 			notes[row] = append(evidence.CaveatNotes(unbounded), remark)
 		case evidence.OfKind(difference.Notes(row), evidence.Tails, evidence.Unpaired) != nil:
-			ratios[row] = a.over(b) // such limits do not show the correlation; rare ones also cover unsampled causes
+			ratios[row] = a.divide(b) // such limits do not show the correlation; rare ones also cover unsampled causes
 		default:
 			ratios[row] = pairedRatio(a, b, differences[row])
 		}
@@ -48,8 +48,8 @@ func withRatio(f, unfiltered frame.Frame, name string, sources []string) (frame.
 	return f.WithNotes(func(row int) []frame.Note { return notes[row] }, name), nil
 }
 
-// distinctRows counts the combinations of some columns, or returns 0 if the table lacks one.
-func distinctRows(f frame.Frame, columns ...string) int {
+// countDistinctRows counts the combinations of some columns, or returns 0 if the table lacks one.
+func countDistinctRows(f frame.Frame, columns ...string) int {
 	if groups, err := f.GroupBy(columns...); err == nil {
 		return groups.Len()
 	}
@@ -71,7 +71,7 @@ func findBaselines(f, unfiltered frame.Frame, mean, difference string) ([]baseli
 		return nil, errors.New("it needs the mean and its difference to one baseline, both with limits")
 	}
 	parameters := listParameters(f, varied)
-	if varied == "algorithm" && distinctRows(f, "algorithm", "n") == distinctRows(f, "algorithm") {
+	if varied == "algorithm" && countDistinctRows(f, "algorithm", "n") == countDistinctRows(f, "algorithm") {
 		parameters = listParameters(f, "algorithm", "n") // each algorithm may have its own default
 	}
 	byKey := map[string]baselineMean{}
@@ -107,7 +107,7 @@ func findBaselines(f, unfiltered frame.Frame, mean, difference string) ([]baseli
 // interval of a - r*b ends at 0. Its variance is (1-r)*Var(a) + r*(r-1)*Var(b) + r*Var(d), so the ratio excludes 1 when
 // the difference excludes 0. The correlation is unknown if a mean has very few events, or other trials than d.
 func pairedRatio(a, b, d limits) limits {
-	ratio := a.over(b)
+	ratio := a.divide(b)
 	isPaired := math.Abs(a.Estimate-b.Estimate-d.Estimate) <= 1e-9*(a.Estimate+b.Estimate)
 	hasEvents := a.Low > a.Estimate/3 && b.Low > b.Estimate/3 // about six
 	if !isPaired || !hasEvents {

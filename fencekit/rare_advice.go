@@ -15,7 +15,7 @@ import (
 
 // This file decides when a table of plain trials suggests rare sampling.
 
-// mostTried limits the combinations that CanBeRare looks at, since each takes milliseconds.
+// mostTried limits the number of experiments that CanBeRare examines, since each takes milliseconds.
 const mostTried = 8
 
 // CanBeRare reports whether rare sampling could find events that the plain trials of some experiments miss.
@@ -55,11 +55,11 @@ func RareAdvice(f frame.Frame, experimentOf func(row int) *Experiment, precision
 		i := slices.IndexFunc(e.Postures, func(p lease.Posture) bool { return p.Name == names[row] })
 		return i >= 0 && !e.Postures[i].Prevents(&e.Params, k)
 	}
-	if n := rowsWithoutDamage(f, possible); n > 0 {
+	if n := countRowsWithoutDamage(f, possible); n > 0 {
 		return "The table has " + frame.Counted(n, "row") +
 			" with no destroyed work. Such damage may be too rare to appear in this many trials"
 	}
-	if n := rareMisses(f, listCounters(precision), possible); n > 0 {
+	if n := countRareMisses(f, listCounters(precision), possible); n > 0 {
 		return "The target precision was not reached in " + frame.Counted(n, "row") + " with rare events"
 	}
 	return ""
@@ -90,8 +90,8 @@ func canBeOvertaken(p *lease.Params) bool {
 	return slowest >= float64(p.Lease)+fastest
 }
 
-// rowsWithoutDamage counts the rows in which work could have been destroyed, but was not.
-func rowsWithoutDamage(f frame.Frame, possible func(row int, k lease.Counter) bool) (rows int) {
+// countRowsWithoutDamage counts the rows in which work could have been destroyed, but was not.
+func countRowsWithoutDamage(f frame.Frame, possible func(row int, k lease.Counter) bool) (rows int) {
 	measures := sliceutil.Where([]string{"work_destroyed", "work_destroyed_per_trial", "work_destroyed_per_write",
 		"work_destroyed_per_year", "work_destroyed_per_hour"}, f.Has)
 	if measures == nil {
@@ -110,8 +110,8 @@ func rowsWithoutDamage(f frame.Frame, possible func(row int, k lease.Counter) bo
 // breakEven is the rate per write below which rare sampling is faster than plain sampling.
 const breakEven = 1e-4
 
-// rareMisses counts the rows that missed their precision, and in which one of the counters is rare but possible.
-func rareMisses(f frame.Frame, counters []lease.Counter, possible func(row int, k lease.Counter) bool) (rows int) {
+// countRareMisses counts the rows that missed their precision, and in which one of the counters is rare but possible.
+func countRareMisses(f frame.Frame, counters []lease.Counter, possible func(row int, k lease.Counter) bool) (rows int) {
 	precise, err := f.Column("precise")
 	writes := readFloats(f, "sent", "aborted")
 	if err != nil || writes == nil {

@@ -12,7 +12,7 @@ import (
 	"fence/internal/ratetext"
 )
 
-// An rareEvent is a counter whose runs are worth seeing.
+// rareEvent is a counter for which an example run can be shown, with the clause that describes it.
 type rareEvent struct {
 	counter lease.Counter
 	words   string
@@ -28,7 +28,7 @@ var rareDamage = []rareEvent{
 	{lease.UnlockedArrived, "a write arrives after its lease has ended"},
 }
 
-// rareEvents adds the other counters that have a _seed column.
+// rareEvents lists rareDamage and the other counters that have a _seed column.
 var rareEvents = append(slices.Clone(rareDamage),
 	rareEvent{lease.RefusedLive, "a write is refused under a valid lease"},
 	rareEvent{lease.Refused, "a write is refused"},
@@ -91,12 +91,13 @@ func (e Experiment) RunRare(seed uint64) (RareRun, error) {
 		return run, err
 	}
 	hold := slices.IndexFunc(t.Grants, func(g lease.Grant) bool { return g.Client == client && g.Attempt == attempt })
-	run.From, run.To = frameHold(t, hold)
+	run.From, run.To = findHoldWindow(t, hold)
 	return run, nil
 }
 
-// frameHold returns the time from the grant of a hold to the arrival of its last write, with some space on both sides.
-func frameHold(t *lease.Timeline, hold int) (from, to time.Duration) {
+// findHoldWindow returns the time from the grant of a hold to the arrival of its last write, with some space on both
+// sides.
+func findHoldWindow(t *lease.Timeline, hold int) (from, to time.Duration) {
 	from, to = t.Grants[hold].At, t.Grants[hold].LetGo
 	for _, w := range t.Writes {
 		if int(w.Grant) == hold {
@@ -111,7 +112,7 @@ func frameHold(t *lease.Timeline, hold int) (from, to time.Duration) {
 	return max(0, from-space).Truncate(unit), min(t.End(), (to + space + unit).Truncate(unit))
 }
 
-// rareEvents returns the events that the run has.
+// events returns the events that occur in the run.
 func (r *RareRun) events() []rareEvent {
 	return slices.DeleteFunc(slices.Clone(rareEvents), func(x rareEvent) bool { return r.counts[x.counter] == 0 })
 }
@@ -127,14 +128,14 @@ func (r *RareRun) Describe(ctx context.Context, e Experiment, rates frame.Frame)
 			"The table of rates gives the seeds of trials with such events.", lease.PostureNamed(posture).Phrase())
 		return full, full, nil
 	}
-	x, chosen := r.chosenFor(rates)
+	x, chosen := r.findChosenEvent(rates)
 	if n := r.trialsToChoose(e.Seed); !chosen && n > 0 {
 		e.Trials = n
 		first, err := GridWith(ctx, e, GridOptions{})
 		if err != nil {
 			return "", "", err
 		}
-		x, chosen = r.chosenFor(first)
+		x, chosen = r.findChosenEvent(first)
 		chosen = chosen && ReadRareRate(first, x.counter, 0).IsFirm()
 	}
 	const method = " To find an example, the simulation added extra faults. The rate above is corrected for this."
@@ -149,9 +150,9 @@ func (r *RareRun) Describe(ctx context.Context, e Experiment, rates frame.Frame)
 	return full, what + summary + caveat, nil
 }
 
-// chosenFor returns the worst event for which the first row of rates names the run as its example. If there is none,
-// it returns the run's worst event and false.
-func (r *RareRun) chosenFor(rates frame.Frame) (_ rareEvent, chosen bool) {
+// findChosenEvent returns the worst event for which the first row of rates names the run as its example. If there is
+// none, it returns the run's worst event and false.
+func (r *RareRun) findChosenEvent(rates frame.Frame) (_ rareEvent, chosen bool) {
 	had := r.events()
 	for _, x := range had {
 		if rate := ReadRareRate(rates, x.counter, 0); rate.HasSeed && rate.Seed == r.seed {

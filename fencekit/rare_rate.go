@@ -15,7 +15,7 @@ import (
 // HasRareRates reports whether a table has the weighted rates of rare sampling.
 func HasRareRates(f frame.Frame) bool { return f.Has("work_destroyed_basis") }
 
-// A RareRate holds what a row of weighted trials says about one counter.
+// RareRate holds the rates of one counter in a row of weighted trials.
 type RareRate struct {
 	PerWrite, PerYear frame.Limits
 	Basis             string
@@ -54,8 +54,8 @@ func (r RareRate) IsUnreached() bool { return evidence.IsUnreached(r.Basis) }
 // IsKnown reports whether the rate has at least an upper limit.
 func (r RareRate) IsKnown() bool { return !math.IsNaN(r.PerWrite.High) }
 
-// Often says how often the event happens, such as "once in 1,400 years". It gives only the upper limit of a rate
-// that is not firm.
+// Often returns a phrase for how often the event happens, such as "once in 1,400 years". It gives only the upper limit
+// of a rate that is not firm.
 func (r RareRate) Often() string {
 	switch {
 	case !r.IsKnown():
@@ -70,7 +70,7 @@ func (r RareRate) Often() string {
 	return "at most " + ratetext.OftenAtMost(r.PerYear.High)
 }
 
-// formatPerWriteWithLimits is like inWrites, and adds the limits for the same number of writes.
+// formatPerWriteWithLimits is like formatPerWrite, and adds the limits for the same number of writes.
 func formatPerWriteWithLimits(x frame.Limits) string {
 	_, power, _ := strings.Cut(strconv.FormatFloat(x.Estimate, 'e', 1, 64), "e")
 	n, _ := strconv.Atoi(power)

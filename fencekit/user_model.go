@@ -11,7 +11,7 @@ import (
 // built-in stage can run such a posture by mistake, and nothing counts as prevented by it.
 const OwnRule lease.Rule = math.MinInt32
 
-// UserModel takes the place of the built-in trial in an experiment.
+// UserModel holds a user's functions, which replace the built-in trial in an experiment.
 type UserModel struct {
 	// Change says how the model differs from the built-in one, for captions. It is empty if there are only metrics.
 	Change string

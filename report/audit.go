@@ -39,7 +39,8 @@ func Audit(name string, stories ...*audit.Story) *Report {
 			if len(stories) > 1 {
 				title = fmt.Sprintf("%s, timeline %d", name, i+1)
 			}
-			title += fmt.Sprintf(": %s%s; %s", textutil.Count(len(s.Log().Events), "event"), views.OfFamily(s.Log()), trace.Program)
+			title += fmt.Sprintf(": %s%s; %s", textutil.Count(len(s.Log().Events), "event"),
+				views.FamilyPhrase(s.Log()), trace.Program)
 			parts, err := telling{s, s.Log(), math.MaxInt}.parts(r, format, title, told > 1)
 			if err != nil {
 				return nil, err
@@ -127,7 +128,7 @@ func (t telling) whole(cases []audit.Case) []document.Part {
 	}
 	parts = slices.Concat(parts, t.guards(), t.holds(), t.writes())
 	notes := t.notes()
-	if views.Unjudged(t.log, &t.Report) {
+	if views.IsUnjudged(t.log, &t.Report) {
 		return append(parts, document.Lines{nothingJudged}, notes)
 	}
 	return append(parts, document.Fold{Title: "Findings", Parts: []document.Part{t.findings()}},

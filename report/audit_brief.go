@@ -49,7 +49,7 @@ func (t telling) brief(last ...string) []document.Part {
 		parts = append(parts, t.guards()...)
 	}
 	notes := append(t.notes(), last...)
-	if views.Unjudged(t.log, &t.Report) {
+	if views.IsUnjudged(t.log, &t.Report) {
 		return append(parts, document.Lines{nothingJudged}, notes)
 	}
 	counters := allZero

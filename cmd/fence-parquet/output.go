@@ -113,7 +113,7 @@ func (a *app) place(name string, encode func(io.Writer) error) error {
 	if err := b.Flush(); err != nil {
 		return err
 	}
-	if err := a.ctx.Err(); err != nil && !file.Direct() {
+	if err := a.ctx.Err(); err != nil && !file.IsDirect() {
 		return err
 	}
 	return file.Commit()

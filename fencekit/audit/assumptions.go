@@ -2,7 +2,7 @@ package audit
 
 import "strings"
 
-// Common assumptions of log readers and audits. They travel in a list of strings, and may follow a line number.
+// Common assumptions of log readers and audits. They are stored as remarks, and may follow a line number.
 const (
 	ActorIsWorker     = "each row names the worker that got the lock, wrote or released it"
 	HoldsUntilLastRow = "a worker uses the lock from its grant until at least its last row, or until it " +

@@ -1,6 +1,9 @@
 // Package captions computes the captions of charts and saved tables from the notes of their cells. A caption says what
 // an author would: the subject, the trials and their faults, the meaning of the marks, and then the caveats. The values
 // belong to the description of a figure, and the settings to its origin.
+//
+// [Of] returns the [Parts] of a caption, which charts and tables put together. [Selection] records which rows were
+// kept, and [ParseArguments] returns the settings of a single run as the user typed them.
 package captions
 
 import (
@@ -53,8 +56,8 @@ func Of(f frame.Frame, shown ...string) Parts {
 	p.Doubts = textutil.Sentences("", append(evidence.Assumptions(forPrint), facts...)...)
 	if IsShort(notes) {
 		apart = append(apart, evidence.Search, evidence.Description)
-		p.Search = searches(f)
-		p.Trials, p.faults, p.Fixed = CountTrials(notes), faults(f), fixed(f)
+		p.Search = describeSearches(f)
+		p.Trials, p.faults, p.Fixed = CountTrials(notes), describeFaults(f), describeFixed(f)
 		clauses := evidence.Texts(notes, evidence.Summary)
 		for _, clause := range clauses {
 			p.Clauses = append(p.Clauses, filename.RecordedIn(clause, clauses...))
@@ -68,10 +71,11 @@ func Of(f frame.Frame, shown ...string) Parts {
 		p.Clauses = append(p.Clauses, evidence.WarmUpClause(f), evidence.PresetLeases(f))
 	} else if given != "" && p.Heading == "" && evidence.OfKind(notes, evidence.Trials) != nil {
 		p.Heading, given = given, "" // it replaces the description of a sweep
-		p.Trials, p.faults, p.Fixed = CountTrials(notes), faults(f), fixed(f)
+		p.Trials, p.faults, p.Fixed = CountTrials(notes), describeFaults(f), describeFixed(f)
 	}
 	for _, n := range sliceutil.Where(notes, isSelection) {
-		p.Select(evidence.Restated(n), strings.TrimPrefix(strings.TrimPrefix(evidence.WithScope(f, n), only), with))
+		p.Select(evidence.RestatedColumn(n),
+			strings.TrimPrefix(strings.TrimPrefix(evidence.WithScope(f, n), only), with))
 	}
 	isRemark := func(n frame.Note) bool {
 		return n.Effect != frame.NoteDoubts && !slices.Contains(apart, n.Kind) && !isSelection(n)
@@ -89,11 +93,11 @@ func (p *Parts) Select(column, values string) {
 	}
 }
 
-// fixed returns the phrases on the settings that all rows share, unless a column or a selection states them.
-func fixed(f frame.Frame) (phrases []string) {
+// describeFixed returns the phrases on the settings that all rows share, unless a column or a selection states them.
+func describeFixed(f frame.Frame) (phrases []string) {
 	names, values := evidence.FixedInAllRows(f)
 	for i, name := range names {
-		stated := slices.Concat(f.Columns(), sliceutil.Map(f.Notes(), evidence.Restated))
+		stated := slices.Concat(f.Columns(), sliceutil.Map(f.Notes(), evidence.RestatedColumn))
 		if !slices.Contains(sliceutil.Map(stated, colname.Key), name) {
 			phrases = append(phrases, name+" "+values[i])
 		}
@@ -108,11 +112,11 @@ const only, with = "Only ", "with "
 func Selection(column, values string) frame.Note {
 	switch {
 	case values == "":
-		return evidence.Restating(column, "")
+		return evidence.RestatingNote(column, "")
 	case column == "posture":
-		return evidence.Restating(column, only+with+values)
+		return evidence.RestatingNote(column, only+with+values)
 	}
-	return evidence.Restating(column, only+values)
+	return evidence.RestatingNote(column, only+values)
 }
 
 // Setting returns a phrase for the values of a parameter, such as "3 processes". It returns "" for the algorithm plain,
@@ -142,7 +146,7 @@ func Setting(c frame.Column, values ...string) string {
 }
 
 func isSelection(n frame.Note) bool {
-	return evidence.Restated(n) != "" && strings.HasPrefix(n.Text, only)
+	return evidence.RestatedColumn(n) != "" && strings.HasPrefix(n.Text, only)
 }
 
 // IsShort reports whether a count of the trials may replace the description of some rows. An interrupted sweep keeps
@@ -196,7 +200,7 @@ func (p Parts) ForTable(f frame.Frame, results []string) string {
 	isSummary := evidence.OfKind(f.Notes(), evidence.Description) == nil &&
 		slices.ContainsFunc(evidence.Columns(f), func(c frame.Column) bool { return c.Meta.Meaning != "" })
 	if p.Heading == "" && p.Search == "" && (p.Trials != "" || p.Remarks == "" || isSummary) {
-		p.Heading = subject(f, results)
+		p.Heading = describeSubject(f, results)
 	}
 	if slices.ContainsFunc(results, func(name string) bool { return strings.HasPrefix(name, "violated") }) {
 		p.Remarks = textutil.Sentences(p.Remarks, evidence.Texts(f.Notes(), evidence.Definition)...)
@@ -205,8 +209,8 @@ func (p Parts) ForTable(f frame.Frame, results []string) string {
 	return textutil.Paragraph(p.Heading, p.Setup())
 }
 
-// subject says which results a table shows, and by which parameters.
-func subject(f frame.Frame, results []string) string {
+// describeSubject returns a heading that names the results of a table and the parameters that vary.
+func describeSubject(f frame.Frame, results []string) string {
 	const mostWords = 20
 	var what, by []string
 	for _, c := range evidence.Columns(f) {
@@ -248,9 +252,9 @@ func joinMeasures(labels []string) string {
 	return textutil.Join(statistics, "and") + " of " + textutil.Join(measures, "and")
 }
 
-// searches says what the rows were searched for. If they come from several searches, it states the words that those
-// begin with once, and names the rows of each unless that repeats its target.
-func searches(f frame.Frame) string {
+// describeSearches returns the phrase that says what the rows were searched for. If they come from several searches, it
+// states the words that those begin with once, and names the rows of each unless that repeats its target.
+func describeSearches(f frame.Frame) string {
 	notes := evidence.OfKind(f.Notes(), evidence.Search)
 	if notes == nil {
 		return ""
@@ -272,8 +276,8 @@ func searches(f frame.Frame) string {
 	return oldCounts.ReplaceAllString(common+textutil.Join(ends, "or"), "")
 }
 
-// faults returns the phrase on the faults of the runs. It names the rows of a fault that not all of them have.
-func faults(f frame.Frame) string {
+// describeFaults returns the phrase on the faults of the runs. It names the rows of a fault that not all of them have.
+func describeFaults(f frame.Frame) string {
 	const mostNamed = 3
 	scoped := func(n frame.Note) string { return evidence.WithScope(f, n) }
 	notes := evidence.OfKind(f.Notes(), evidence.Faults)
@@ -295,7 +299,7 @@ func faults(f frame.Frame) string {
 	return " with " + textutil.Join(phrases, "or")
 }
 
-// CountTrials says how many trials or runs some rows rest on.
+// CountTrials returns the number of trials or runs that some rows rest on, such as "20 runs".
 func CountTrials(notes []frame.Note) string {
 	notes = evidence.OfKind(notes, evidence.Trials)
 	if count := RangeOfTrials(notes); count != "1" {

@@ -4,9 +4,9 @@ import (
 	"strings"
 )
 
-// AsTyped returns the values of some arguments of the form NAME=VALUE, by name. It omits recordings, since a log names
-// those without the user's folders.
-func AsTyped(arguments ...string) map[string]string {
+// ParseArguments returns the values of some arguments of the form NAME=VALUE, by name. It omits recordings, since a log
+// names those without the user's folders.
+func ParseArguments(arguments ...string) map[string]string {
 	typed := map[string]string{}
 	for _, argument := range arguments {
 		if name, value, _ := strings.Cut(argument, "="); !strings.Contains(value, "file(") {

@@ -193,7 +193,7 @@ func (o *oracle) end(c *claim) bool {
 // isShared reads the mode. A lock without one is exclusive.
 func (o *oracle) isShared(e *trace.Event) bool {
 	word := e.First("mode")
-	mode := locktable.ModeNamed(word)
+	mode := locktable.ParseMode(word)
 	if word != "" && mode == locktable.None {
 		o.refuse("field mode is %q: must be shared (S, read, ShareLock) or exclusive (X, write, ExclusiveLock)", textfile.Clip(word))
 	}

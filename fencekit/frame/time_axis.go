@@ -47,8 +47,9 @@ func (c Column) timeAxisWithGaps() (t TimeAxis, ok bool) {
 	return t, true
 }
 
-// OrderNotes returns the note that records how the cells of a column are ordered, if only some of them may show it:
-// that they are versions, or the order of their day and month. It returns an error for an ambiguous date.
+// OrderNotes returns the note that records how the cells of a column are ordered, for an order that a subset of the
+// cells may not show: that they are versions, or the order of their day and month. It returns an error for an ambiguous
+// date.
 func (c Column) OrderNotes() ([]Note, error) {
 	if c.HasVersions() {
 		return []Note{VersionsNote()}, nil
@@ -156,7 +157,7 @@ func (t TimeAxis) Position(text string) (float64, error) {
 	return t.seconds(s.UTC()), nil
 }
 
-// Unit returns what the label of an axis adds to the times at its ticks: the first day and the zone, if known.
+// Unit returns the text that an axis label adds to the times at its ticks: the first day and the zone, if known.
 func (t TimeAxis) Unit() string {
 	var layout string
 	if t.First.Has == timestamp.FullDate {

@@ -19,7 +19,7 @@ func (c Column) TakesPlainNumbers() bool {
 	return named == c.Unit() || c.IsRenamedData()
 }
 
-// Typed returns a cell as one would type it on the command line.
+// Typed returns a cell in the form that a user types on the command line.
 func (c Column) Typed(row int) string { return c.formatTyped(c.typedUnit(), row) }
 
 // TypedCells is like [Column.Typed] for all rows.
@@ -47,5 +47,5 @@ func (c Column) formatTyped(unit time.Duration, row int) string {
 	return time.Duration(math.Round(c.Float(row) * float64(unit))).String()
 }
 
-// TypedValues returns the different values of a column as one would type them.
+// TypedValues returns the distinct results of [Column.TypedCells].
 func (c Column) TypedValues() []string { return sliceutil.Distinct(c.TypedCells()) }

@@ -30,7 +30,7 @@ var (
 	Validated    = Posture{Name: "validated", Rule: LiveAtService}
 )
 
-// A postureRow holds what pages, figures and stories call a posture.
+// postureRow holds the names of a posture in pages, figures and stories.
 type postureRow struct {
 	posture                       Posture
 	label, phrase, short, caption string // the last two default to phrase
@@ -53,8 +53,8 @@ var postureRows = []postureRow{
 		meaning: "With validation, the store asks the lock service whether the lease is valid."},
 }
 
-// rowNamed returns the row of a built-in posture. Any other posture is called by its name.
-func rowNamed(name string) (row postureRow, isBuiltIn bool) {
+// findPostureRow returns the row of a built-in posture. Any other posture is called by its name.
+func findPostureRow(name string) (row postureRow, isBuiltIn bool) {
 	for _, row := range postureRows {
 		if row.posture.Name == name {
 			return row, true
@@ -65,7 +65,7 @@ func rowNamed(name string) (row postureRow, isBuiltIn bool) {
 }
 
 func (p Posture) row() postureRow {
-	row, _ := rowNamed(p.Name)
+	row, _ := findPostureRow(p.Name)
 	return row
 }
 
@@ -98,17 +98,17 @@ func PostureNamed(name string) Posture { return Posture{Name: name}.row().postur
 
 // IsBuiltIn reports whether the posture has the name of one of [Postures].
 func (p Posture) IsBuiltIn() bool {
-	_, ok := rowNamed(p.Name)
+	_, ok := findPostureRow(p.Name)
 	return ok
 }
 
 // Label returns a heading for readers who do not know the postures, such as "Expiry check".
 func (p Posture) Label() string { return p.row().label }
 
-// Phrase returns what a sentence calls the posture, such as "an expiry check".
+// Phrase returns the name of the posture within a sentence, such as "an expiry check".
 func (p Posture) Phrase() string { return p.row().phrase }
 
-// ShortPhrase is like Phrase, for a line with little room.
+// ShortPhrase is like Phrase, but shorter where possible.
 func (p Posture) ShortPhrase() string { return cmp.Or(p.row().short, p.Phrase()) }
 
 // InCaption is like Phrase, for a caption, whose reader may not know the posture's name.

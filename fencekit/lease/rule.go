@@ -43,7 +43,7 @@ func (r Rule) Validate() error {
 	return nil
 }
 
-// mustBeKnown is Validate for functions that cannot return an error.
+// mustBeKnown is like Validate but panics, for functions that cannot return an error.
 func (r Rule) mustBeKnown() {
 	if r < 0 || r >= numRules {
 		panic(r.Validate())
@@ -65,7 +65,7 @@ func (r Rule) Limit(token int64) (limit int64, ok bool) {
 // Needs returns what a real store would need to apply the rule, or "" if it only has to compare tokens.
 func (r Rule) Needs() string { return rules[r].needs }
 
-// A Reason says why a write was refused.
+// Reason is the explanation of a refused write.
 type Reason struct {
 	Story   string // a clause for a sentence
 	Label   string // a few words for a figure; empty if the figure does not show the cause

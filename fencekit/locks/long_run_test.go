@@ -84,7 +84,7 @@ func TestAbridgedLogsGiveTheSameHalves(t *testing.T) {
 		knobs += " lead=2m lease=3s renew=1s P1.start=0s start=500ms P1.quit=40s"
 		got := evidence.Caveats(costsOf(t, &Family, "plain", 2, 6, knobs))
 		want := evidence.Caveats(costsOf(t, &logged, "plain", 2, 6, knobs))
-		isUnsettled := func(c evidence.Caveat) bool { return c.Fact == evidence.Unsettled("", 0, 0, "").Fact }
+		isUnsettled := func(c evidence.Caveat) bool { return c.Fact == evidence.UnsettledCaveat("", 0, 0, "").Fact }
 		if !slices.Equal(got, want) || !slices.ContainsFunc(got, isUnsettled) {
 			t.Errorf("%s: abridged logs give %v, and full ones %v", knobs, got, want)
 		}

@@ -32,7 +32,7 @@ func (f *Family) CheckKnobs(ctx context.Context, o CostOptions) (unused []string
 	return unused, err
 }
 
-// UnusedKnobs returns the names of the knobs that [CheckKnobs] reports.
+// UnusedKnobs returns the names of the knobs that [Family.CheckKnobs] reports.
 func (f *Family) UnusedKnobs(ctx context.Context, o CostOptions) []string {
 	return slices.Sorted(maps.Keys(f.findUnused(ctx, o)))
 }

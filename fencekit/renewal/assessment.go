@@ -9,7 +9,7 @@ import (
 	"fence/internal/textutil"
 )
 
-// Severity says what a [Risk] does to an answer.
+// Severity ranks a [Risk] by its effect on an answer.
 type Severity int
 
 // These are the severities, the worst first.
@@ -45,8 +45,8 @@ func (r Risk) String() string { return textutil.Sentences(r.Text, r.Remedy) }
 // Risks lists the risks of one set of settings, or of a whole answer. The worst comes first.
 type Risks []Risk
 
-// sorted returns the risks by their severity.
-func (all Risks) sorted() Risks {
+// sortBySeverity returns a copy of the risks, the worst first.
+func (all Risks) sortBySeverity() Risks {
 	bySeverity := func(a, b Risk) int { return cmp.Compare(a.Severity, b.Severity) }
 	return slices.SortedStableFunc(slices.Values(all), bySeverity)
 }
@@ -85,7 +85,7 @@ func (all Risks) details() string {
 	return textutil.Sentences("", sliceutil.Distinct(sliceutil.Map(all, func(r Risk) string { return r.detail }))...)
 }
 
-// An Assessment has the risks of an answer. Every form of the answer takes them from here.
+// Assessment holds the risks of an answer. Every form of the answer takes them from here.
 type Assessment struct {
 	Rows   []Risks // for each row of the answer's table; the first has the current settings
 	Stated Risks   // those of all rows, each only once
@@ -104,9 +104,9 @@ type Assessment struct {
 	Corrected      bool // the system does not use the current settings as they are
 }
 
-// Add gives more risks to every row.
+// Add adds risks to every row.
 func (a *Assessment) Add(more ...Risk) {
-	with := func(all Risks) Risks { return slices.Concat(all, more).sorted() }
+	with := func(all Risks) Risks { return slices.Concat(all, more).sortBySeverity() }
 	a.Rows, a.Stated = sliceutil.Map(a.Rows, with), with(a.Stated)
 }
 

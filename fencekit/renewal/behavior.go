@@ -2,7 +2,7 @@ package renewal
 
 import "time"
 
-// Behavior is what a client library and its lock service do, apart from the settings that users choose.
+// Behavior describes a client library and its lock service, apart from the settings that users choose.
 type Behavior struct {
 	Requests
 	Loss
@@ -97,7 +97,7 @@ type Service struct {
 // A Fraction is a part of a duration.
 type Fraction struct{ Numerator, Denominator time.Duration }
 
-// of returns that part of d.
+// of returns the fraction f of d.
 func (f Fraction) of(d time.Duration) time.Duration { return d * f.Numerator / max(1, f.Denominator) }
 
 // A Range is a uniform distribution.
@@ -106,7 +106,7 @@ type Range struct{ Min, Max time.Duration }
 // At returns the quantile q.
 func (r Range) At(q float64) time.Duration { return r.Min + time.Duration(q*float64(r.Max-r.Min)) }
 
-// Evidence says how the behavior is known.
+// Evidence returns a phrase that says whether the behavior was measured or only read from source code.
 func (b *Behavior) Evidence() string {
 	if b.measured {
 		return "compared with measurements"

@@ -49,7 +49,7 @@ func (t Table) poolRecorded(c frame.Column, p parts, rows []int) (result []float
 			all.Value = v.Estimate
 		}
 	}
-	all = all.Times(scale)
+	all = all.Multiply(scale)
 	result[1], result[2] = all.Limits()
 	if v.High == 0 && result[2] > 0 && sums.Kind == evidence.Hits { // as in one sweep of rare sampling
 		result[0] = math.NaN()

@@ -64,7 +64,7 @@ func (t Table) withLimitsOfSums(words ...string) Table {
 			t.f = nb.Must(t.f.With(limit.WithRole(role))).WithNotes(perTrial.Notes, limit.Name)
 		}
 		if t.f.Has(c.Name + "_high") {
-			t.f = recorded.Converted(t.f, c.Name, c.Name+"_per_trial")
+			t.f = recorded.CopyCells(t.f, c.Name, c.Name+"_per_trial")
 		}
 	}
 	return t

@@ -24,7 +24,7 @@ func withAllNotes(f frame.Frame) frame.Frame {
 func withOldNotes(f frame.Frame, o origin, summary, horizon string) frame.Frame {
 	f = withAllNotes(f)
 	if summary != "" {
-		f = evidence.Add(evidence.Described(f, f.Caption()), frame.Note{Kind: evidence.OldSummary, Text: summary})
+		f = evidence.Add(evidence.WithDescription(f, f.Caption()), frame.Note{Kind: evidence.OldSummary, Text: summary})
 	}
 	if horizon != "" {
 		isLowered := func(c frame.Column) bool {
@@ -55,6 +55,6 @@ func withOldRepetitions(f frame.Frame, o origin) frame.Frame {
 			text = own.Text(row)
 		}
 		n, _ := strconv.Atoi(text)
-		return evidence.Repetitions(n, noun, seed)
+		return evidence.RepetitionNotes(n, noun, seed)
 	})
 }

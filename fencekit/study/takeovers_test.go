@@ -69,7 +69,7 @@ func TestRunsThatNeverElectHaveNoLeader(t *testing.T) {
 		"runs=2"}
 	single := SweepFamily(&election.Family, slices.Concat(words, []string{"rows=runs"})...)
 	for _, table := range []Table{SweepFamily(&election.Family, words...), single.GroupBy("n").Mean("leaderless_ms")} {
-		if got := evidence.Omissions(table.f, "leaderless_ms")[0]; got.Omitted != 2 || got.Unknown() {
+		if got := evidence.Omissions(table.f, "leaderless_ms")[0]; got.Omitted != 2 || got.IsUnknown() {
 			t.Errorf("the mean omits %v", got)
 		}
 	}

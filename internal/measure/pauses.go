@@ -28,7 +28,7 @@ import (
 // maxPauses bounds the memory of a recording. A day of one pause every tenth of a second stays below it.
 const maxPauses = 1_000_000
 
-// Settings say what to record.
+// Settings configures [Pauses].
 type Settings struct {
 	Duration  time.Duration         // how long to record
 	Interval  time.Duration         // the sleep asked for
@@ -60,7 +60,7 @@ type Pause struct {
 	length time.Duration // how much later it did
 }
 
-// A Recording is what a run of the loop saw.
+// Recording is the result of [Pauses].
 type Recording struct {
 	Pauses  []Pause
 	elapsed time.Duration
@@ -106,7 +106,7 @@ func record(ctx context.Context, s Settings, now func() time.Time, sleep func(ti
 	return r
 }
 
-// String sums the recording up in a line.
+// String returns a summary of the recording in one line.
 func (r Recording) String() string {
 	text := fmt.Sprintf("pauses of %v or more in %v: %d", r.settings.Threshold, r.elapsed.Round(time.Millisecond), len(r.Pauses))
 	longest := sliceutil.MaxOf(r.Pauses, func(p Pause) time.Duration { return p.length })
@@ -119,7 +119,7 @@ func (r Recording) String() string {
 	return fmt.Sprintf("%s, the longest %v", text, longest.Round(time.Microsecond))
 }
 
-// WriteCSV writes the table that file(…) reads, under comments that say what it is.
+// WriteCSV writes the table that file(…) reads, after comments that describe the recording.
 func (r Recording) WriteCSV(w io.Writer) error {
 	b, s := bufio.NewWriter(w), r.settings
 	fmt.Fprintln(b, "# Scheduling pauses: how much later than asked a short sleep returned (a hiccup loop, as jHiccup has it).")

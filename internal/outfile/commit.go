@@ -11,17 +11,17 @@ import (
 	"slices"
 )
 
-// Commit closes the files and moves them to their places in their order, all or none: when one cannot be moved, what
-// stood in the places of those before it is put back. For that it is copied first, so a large file should come last,
-// and a file that says nothing without the others before them. All the files are done with then, whether there was an
-// error or not. The error has the name of the file that failed, and lines about those that could not be put back.
-// See the package documentation for what happens if the process dies during a commit.
+// Commit closes the files and renames them to their destinations in order, all or none. If one cannot be renamed, the
+// files that the earlier ones replaced are restored. They are copied first for that, so a large file should come last,
+// and a file that is useless without the others first. Afterwards no file can be used again, even after an error. The
+// error names the file that failed, and has a line for each that could not be restored. See the package documentation
+// for what happens if the process dies during a commit.
 //
 // The old file is copied and not renamed away, so that its place is never empty. Some file systems have no hard links, and
 // a large file should not be held in memory.
 func Commit(files ...*File) error { return commit(files, os.Rename) }
 
-// commit is Commit with what moves a file.
+// commit is like Commit, with the given function for renaming.
 func commit(files []*File, rename func(from, to string) error) error {
 	files = slices.DeleteFunc(slices.Clone(files), func(f *File) bool { return f == nil })
 	defer func() {
@@ -31,32 +31,32 @@ func commit(files []*File, rename func(from, to string) error) error {
 	}()
 	for i, f := range files {
 		if slices.ContainsFunc(files[:i], func(g *File) bool { return filepath.Clean(g.path) == filepath.Clean(f.path) }) {
-			return failed(f.name, f.path, ErrSamePlace)
+			return newError(f.name, f.path, ErrSamePlace)
 		}
 		if err := f.close(); err != nil {
-			return failed(f.name, f.path, err)
+			return newError(f.name, f.path, err)
 		}
 		// A caller may have ignored the error of opening this file as an input.
 		if err := f.tracker.inputs().Claim(f.name); err != nil {
-			return failed(f.name, f.path, err)
+			return newError(f.name, f.path, err)
 		}
 	}
-	moves := make([]moved, len(files))
+	moves := make([]pendingMove, len(files))
 	defer func() {
 		for i := range moves {
-			moves[i].forget()
+			moves[i].removeBackup()
 		}
 	}()
 	for i, f := range files {
 		moves[i].File = f
-		if err := moves[i].keep(i == len(files)-1); err != nil {
-			return failed(f.name, f.path, err)
+		if err := moves[i].backUp(i == len(files)-1); err != nil {
+			return newError(f.name, f.path, err)
 		}
 	}
 	return move(moves, rename)
 }
 
-// close ends the writing of a file.
+// close closes the temporary file, and returns the first error of writing it.
 func (f *File) close() error {
 	if f.file == nil {
 		return fs.ErrClosed
@@ -66,14 +66,14 @@ func (f *File) close() error {
 	return cmp.Or(f.bad, err)
 }
 
-// moved is a file on its way to its place.
-type moved struct {
+// pendingMove is a file that is being renamed to its destination.
+type pendingMove struct {
 	*File
-	before string // where a copy of what stood there stands; "" for nothing
+	before string // the path of the copy of the replaced file; "" for none
 }
 
-// keep copies what stands in the place of a file, unless it is the last of all, behind which nothing can fail.
-func (m *moved) keep(last bool) error {
+// backUp copies the file at the destination. The last file needs no copy, since nothing can fail after it.
+func (m *pendingMove) backUp(last bool) error {
 	if last || m.direct {
 		return nil
 	}
@@ -102,20 +102,20 @@ func (m *moved) keep(last bool) error {
 	return cmp.Or(err, to.Close())
 }
 
-// forget throws the copy away.
-func (m *moved) forget() {
+// removeBackup removes the copy, if there is one.
+func (m *pendingMove) removeBackup() {
 	if m.before != "" {
 		m.tracker.remove(m.before)
 	}
 }
 
-// move moves files to their places. Nothing is thrown away in between by a program that is told to stop.
-func move(moves []moved, rename func(from, to string) error) error {
+// move renames files to their destinations. A concurrent [Tracker.Abort] removes nothing in between.
+func move(moves []pendingMove, rename func(from, to string) error) error {
 	moving.Lock()
 	defer moving.Unlock()
 	for _, m := range moves {
 		if m.tracker.isStopped() {
-			return failed(m.name, m.path, ErrStopped)
+			return newError(m.name, m.path, ErrStopped)
 		}
 	}
 	for i, m := range moves {
@@ -123,32 +123,33 @@ func move(moves []moved, rename func(from, to string) error) error {
 			continue
 		}
 		if err := rename(m.temp, m.path); err != nil {
-			return &Error{Name: m.name, Err: putBack(moves[:i], cause(err), rename)}
+			return &Error{Name: m.name, Err: restore(moves[:i], stripPath(err), rename)}
 		}
 	}
 	for _, m := range moves {
-		m.tracker.forget(m.temp)
+		m.tracker.untrack(m.temp)
 		m.temp = ""
 	}
 	return nil
 }
 
-// putBack puts back what stood in the places of files that have been moved there, the last one first, and adds to the
-// error for which that is done. A copy that cannot be put back is kept, since there is no other.
-func putBack(moves []moved, why error, rename func(from, to string) error) error {
+// restore restores the files that some moves have replaced, in reverse order. It returns why, with a line for each
+// failure. A copy that cannot be put back is kept, since there is no other.
+func restore(moves []pendingMove, why error, rename func(from, to string) error) error {
 	for i := range slices.Backward(moves) {
 		m := &moves[i]
 		switch {
 		case m.direct:
 		case m.before == "":
 			if err := os.Remove(m.path); err != nil {
-				why = fmt.Errorf("%w\n%q, which was not there before, could not be removed: %w", why, m.path, cause(err))
+				why = fmt.Errorf("%w\n%q, which was not there before, could not be removed: %w", why, m.path,
+					stripPath(err))
 			}
 		default:
 			if err := rename(m.before, m.path); err != nil {
 				why = fmt.Errorf("%w\n%q could not be restored; its old content is in %q: %w",
-					why, m.path, m.before, cause(err))
-				m.tracker.forget(m.before)
+					why, m.path, m.before, stripPath(err))
+				m.tracker.untrack(m.before)
 				m.before = ""
 			}
 		}

@@ -8,28 +8,28 @@ import (
 	"path/filepath"
 )
 
-// Reasons for which a file is not written, to be found with errors.Is. Others are those of the file system, such as
-// fs.ErrPermission, and fs.ErrClosed for a file that has been committed or thrown away.
+// The reasons why a file is not written. Test for them with errors.Is. Others come from the file system, such as
+// fs.ErrPermission, and fs.ErrClosed for a file that has been committed or aborted.
 var (
-	ErrFolder     = errors.New("is a directory")          // a folder stands in the place of a file
-	ErrFile       = errors.New("is a file, not a folder") // a file stands in the place of a folder
+	ErrFolder     = errors.New("is a directory")          // the destination of a file is a folder
+	ErrFile       = errors.New("is a file, not a folder") // the destination of a folder is a file
 	ErrNotRegular = errors.New("is not a regular " +
-		"file") // a pipe or a device stands where only a file will do
+		"file") // the destination is a pipe or a device, but must be a file
 	ErrNoName    = errors.New("the name is empty")                 // a file has no name
 	ErrNotWithin = errors.New("the name leads outside the folder") // the name of a file leads out of its Folder
-	ErrStopped   = errors.New("the program is stopping")           // the Tracker has thrown away what was under way
+	ErrStopped   = errors.New("the program is stopping")           // Tracker.Abort has been called
 	ErrSamePlace = errors.New("another output file has " +
-		"the same path") // two files of one commit would stand in one place
+		"the same path") // two files of one commit have the same destination
 )
 
-// Error says that a file was not written. All errors of this package are of this type.
+// Error reports that a file was not written. All errors of this package are of this type.
 type Error struct {
 	Name string // as it was given
-	Path string // of what stands in the way, where that is not Name: a file behind a link, or one above a folder
+	Path string // of the file in the way, if that is not Name: the target of a link, or a parent of a folder
 	Err  error  // what was wrong, without a path
 }
 
-// Error returns the reason below the names.
+// Error returns the names and the reason.
 func (e *Error) Error() string {
 	if e.Path != "" {
 		return fmt.Sprintf("outfile: write %q: %q: %v", e.Name, e.Path, e.Err)
@@ -37,19 +37,19 @@ func (e *Error) Error() string {
 	return fmt.Sprintf("outfile: write %q: %v", e.Name, e.Err)
 }
 
-// Unwrap returns what was wrong.
+// Unwrap returns the reason.
 func (e *Error) Unwrap() error { return e.Err }
 
-// failed returns the error of a name, with its path where that is another.
-func failed(name, path string, err error) *Error {
+// newError returns the error for a name. It includes the path if that differs from the name.
+func newError(name, path string, err error) *Error {
 	if path == name || path == filepath.Clean(name) {
 		path = ""
 	}
-	return &Error{Name: name, Path: path, Err: cause(err)}
+	return &Error{Name: name, Path: path, Err: stripPath(err)}
 }
 
-// cause leaves out the path of an error of the file system, which may be that of a file under way.
-func cause(err error) error {
+// stripPath removes the path from an error of the file system, since it may be that of a temporary file.
+func stripPath(err error) error {
 	if p, ok := errors.AsType[*fs.PathError](err); ok {
 		return p.Err
 	}

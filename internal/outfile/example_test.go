@@ -143,7 +143,7 @@ func ExampleFile_Direct() {
 		return
 	}
 	defer file.Abort()
-	fmt.Println(file.Direct())
+	fmt.Println(file.IsDirect())
 	// Output: true
 }
 

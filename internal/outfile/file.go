@@ -7,25 +7,25 @@ import (
 	"path/filepath"
 )
 
-// File is a file being written. It is for one goroutine at a time. Abort and Commit take nil for a file that is not
-// wanted.
+// File is a file that is being written. It is for one goroutine at a time. Abort and Commit take nil for a file that is
+// not wanted.
 type File struct {
 	name    string // as it was given
-	path    string // its place, behind links
-	temp    string // where it stands until it is moved; "" for none
+	path    string // its destination, with links resolved
+	temp    string // the temporary file; "" for none
 	direct  bool   // a pipe or a device, written to as it is
 	file    *os.File
 	bad     error // of the first write that failed
 	tracker *Tracker
 }
 
-// Create begins a file that no Tracker knows of; see Tracker.Create.
+// Create is like [Tracker.Create], without a Tracker.
 func Create(name string) (*File, error) { return (*Tracker)(nil).Create(name) }
 
-// CreateRegular begins a file that no Tracker knows of; see Tracker.CreateRegular.
+// CreateRegular is like [Tracker.CreateRegular], without a Tracker.
 func CreateRegular(name string) (*File, error) { return (*Tracker)(nil).CreateRegular(name) }
 
-// WriteFile writes a file whole or not at all, in one call.
+// WriteFile writes a file atomically.
 func WriteFile(name string, content []byte) error {
 	f, err := Create(name)
 	if err != nil {
@@ -35,12 +35,12 @@ func WriteFile(name string, content []byte) error {
 	return f.Commit()
 }
 
-// Create begins a file. What stands in its place stays as it is until the commit; a pipe or a device is opened instead,
-// which waits for the reader of a pipe. A folder in its place is ErrFolder. A file that may not be written, and a
-// folder that takes no files, are errors as well, so that nothing is made that could not be written.
+// Create starts to write a file. The destination is unchanged until the commit. A pipe or a device is opened directly,
+// which for a pipe waits for its reader. If the destination is a folder, the error is ErrFolder. A read-only file or
+// folder is an error too, so that no result is computed that could not be written.
 func (t *Tracker) Create(name string) (*File, error) { return t.create(name, false) }
 
-// CreateRegular does what Create does, but a pipe or a device is ErrNotRegular. It opens neither.
+// CreateRegular is like Create, but returns ErrNotRegular for a pipe or a device, without opening it.
 func (t *Tracker) CreateRegular(name string) (*File, error) { return t.create(name, true) }
 
 func (t *Tracker) create(name string, regular bool) (*File, error) {
@@ -67,12 +67,12 @@ func (t *Tracker) create(name string, regular bool) (*File, error) {
 	}
 	if err != nil {
 		f.Abort()
-		return nil, failed(name, f.path, err)
+		return nil, newError(name, f.path, err)
 	}
 	return f, nil
 }
 
-// begin opens a file beside its place, with the permissions that the process gives to new files.
+// begin opens a temporary file next to the destination, with the default permissions of new files.
 func (f *File) begin() (err error) {
 	f.file, err = f.tracker.openBeside(f.path, unfinished, 0o666)
 	if err == nil {
@@ -81,8 +81,8 @@ func (f *File) begin() (err error) {
 	return err
 }
 
-// replace opens a file beside the one that it will replace, with the permissions of that. Moving a file over one that
-// may not be written would do it all the same, so that is tried first.
+// replace opens a temporary file next to an existing destination, with the same permissions. It first checks that the
+// destination is writable, because a rename would replace it even if not.
 func (f *File) replace(mode fs.FileMode) error {
 	if err := f.tracker.inputs().Claim(f.name); err != nil {
 		return err
@@ -102,9 +102,9 @@ func (f *File) replace(mode fs.FileMode) error {
 	return keepMode(f.file, mode)
 }
 
-// keepMode gives a file permissions, of which the process may have taken some. It changes nothing where nothing is to
-// be changed, since not every file system can. It asks the open file and not its name, since a Tracker may have thrown
-// it away, which the commit says.
+// keepMode sets the permissions of a file, which the umask may have reduced. It does nothing if they are right, since
+// some file systems cannot change them. It uses the open file and not its name, since a Tracker may have removed it,
+// which the commit reports.
 func keepMode(file *os.File, mode fs.FileMode) error {
 	info, err := file.Stat()
 	if err != nil || info.Mode().Perm() == mode {
@@ -113,14 +113,15 @@ func keepMode(file *os.File, mode fs.FileMode) error {
 	return file.Chmod(mode)
 }
 
-// Direct says whether the file is a pipe or a device, which has what is written to it at once, whatever comes later.
-func (f *File) Direct() bool { return f.direct }
+// IsDirect reports whether the file is a pipe or a device, which receives each write immediately, even without a
+// commit.
+func (f *File) IsDirect() bool { return f.direct }
 
-// Write adds to the file. Once a write has failed the file cannot be committed, so that it is enough to look at the
-// error of the commit.
+// Write appends to the file. After a failed write the file cannot be committed, so it is enough to check the error of
+// the commit.
 func (f *File) Write(b []byte) (int, error) {
 	if f.file == nil {
-		return 0, failed(f.name, f.path, fs.ErrClosed)
+		return 0, newError(f.name, f.path, fs.ErrClosed)
 	}
 	n, err := f.file.Write(b)
 	if err == nil {
@@ -129,15 +130,15 @@ func (f *File) Write(b []byte) (int, error) {
 	if f.bad == nil {
 		f.bad = err
 	}
-	return n, failed(f.name, f.path, err)
+	return n, newError(f.name, f.path, err)
 }
 
-// Commit closes the file and moves it to its place. It is done with then, whether there was an error or not: after an
-// error what stood in its place stands there still.
+// Commit closes the file and renames it to its destination. After an error the destination is unchanged. In either case
+// the file cannot be used again.
 func (f *File) Commit() error { return Commit(f) }
 
-// Abort throws the file away, and what stands in its place stays. It does nothing to a file that is done with. What a
-// pipe or a device has been given cannot be taken back.
+// Abort removes the temporary file, and leaves the destination unchanged. It does nothing after Commit or Abort. Writes
+// to a pipe or a device cannot be undone.
 func (f *File) Abort() {
 	if f == nil {
 		return

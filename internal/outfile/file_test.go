@@ -183,8 +183,8 @@ func TestPipesAndDevicesAreWrittenDirectly(t *testing.T) {
 	defer r.Close()
 	f, err := Create(fmt.Sprintf("/dev/fd/%d", w.Fd()))
 	ok(t, err)
-	if _, err := io.WriteString(f, "rows"); err != nil || !f.Direct() {
-		t.Errorf("a pipe: got %v, direct %v", err, f.Direct())
+	if _, err := io.WriteString(f, "rows"); err != nil || !f.IsDirect() {
+		t.Errorf("a pipe: got %v, direct %v", err, f.IsDirect())
 	}
 	got := make([]byte, 4)
 	if _, err := io.ReadFull(r, got); err != nil || string(got) != "rows" {

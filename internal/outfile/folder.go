@@ -9,43 +9,43 @@ import (
 	"slices"
 )
 
-// Folder is many files being written, which are moved into a folder when all are whole. It is for one goroutine at a
-// time.
+// Folder is a set of files that are being written, and are moved into a folder when all are complete. It is for one
+// goroutine at a time.
 type Folder struct {
 	name, path string // as it was given, and from the root
-	temp       string // the folder where the files stand until then; "" when it is done with
+	temp       string // the temporary folder; "" after Commit or Abort
 	files      []string
 	tracker    *Tracker
 }
 
-// CreateFolder begins the files of a folder that no Tracker knows of; see Tracker.CreateFolder.
+// CreateFolder is like [Tracker.CreateFolder], without a Tracker.
 func CreateFolder(name string) (*Folder, error) { return (*Tracker)(nil).CreateFolder(name) }
 
-// CreateFolder begins the files of a folder, which need not be there, nor those above it. They are made within it, or
-// else within the nearest folder above it, so that they are on one file system and a place that takes no files is an
-// error before any is made. A file in the place of the folder or of one above it is ErrFile, with its path.
+// CreateFolder starts to write the files of a folder. The folder and its parents need not exist. The files are written
+// within it, or else within its nearest existing parent, so that they are on one file system and an unwritable
+// destination is reported early. If the folder or a parent is a file, the error is ErrFile, with that path.
 func (t *Tracker) CreateFolder(name string) (*Folder, error) {
 	if name == "" {
-		return nil, failed(name, name, ErrNoName)
+		return nil, newError(name, name, ErrNoName)
 	}
 	path, err := filepath.Abs(name)
 	if err != nil {
-		return nil, failed(name, name, err)
+		return nil, newError(name, name, err)
 	}
-	at, err := nearest(path)
+	at, err := findExistingFolder(path)
 	if err != nil {
-		return nil, failed(name, at, err)
+		return nil, newError(name, at, err)
 	}
-	temp, err := t.beside(at, path, unfinished, func(temp string) error { return os.Mkdir(temp, 0o777) })
+	temp, err := t.createTemp(at, path, unfinished, func(temp string) error { return os.Mkdir(temp, 0o777) })
 	if err != nil {
-		return nil, failed(name, name, err)
+		return nil, newError(name, name, err)
 	}
 	return &Folder{name: name, path: path, temp: temp, tracker: t}, nil
 }
 
-// nearest returns the folder of a path, or else the nearest one above it. With an error it returns the path of the file
-// in the way, if there is one.
-func nearest(path string) (string, error) {
+// findExistingFolder returns path if it is a folder, and otherwise its nearest existing parent. With an error it
+// returns the path of the file in the way, if there is one.
+func findExistingFolder(path string) (string, error) {
 	for at := path; ; at = filepath.Dir(at) {
 		info, err := os.Stat(at)
 		switch {
@@ -59,10 +59,10 @@ func nearest(path string) (string, error) {
 	}
 }
 
-// WriteFile writes a file of the folder, over one of the same name that has been written before. The name may lead into
-// folders within, which are made; one that leads out of the folder is ErrNotWithin.
+// WriteFile writes a file of the folder, and replaces an earlier one with the same name. It creates the subfolders in
+// the name. For a name that leads out of the folder, the error is ErrNotWithin.
 func (d *Folder) WriteFile(name string, content []byte) error {
-	return d.failed(name, d.write(filepath.Clean(name), content))
+	return d.wrapError(name, d.write(filepath.Clean(name), content))
 }
 
 func (d *Folder) write(name string, content []byte) error {
@@ -90,37 +90,37 @@ func (d *Folder) write(name string, content []byte) error {
 	return nil
 }
 
-// Commit makes the folder if need be and moves every file into it, over those of an earlier run, whose permissions are
-// kept. A link in the folder is replaced and not followed. When a folder stands in the place of any file, none is
-// moved. The Folder is done with then, whether there was an error or not.
+// Commit creates the folder if necessary, and moves every file into it. A replaced file keeps its permissions. A link
+// in the folder is replaced, not followed. If the destination of any file is a folder, none is moved. Afterwards the
+// Folder cannot be used again, even after an error.
 func (d *Folder) Commit() error {
 	if d.temp == "" {
-		return d.failed("", fs.ErrClosed)
+		return d.wrapError("", fs.ErrClosed)
 	}
 	defer d.Abort()
 	moving.Lock() // released before Abort takes it
 	defer moving.Unlock()
 	if d.tracker.isStopped() {
-		return d.failed("", ErrStopped)
+		return d.wrapError("", ErrStopped)
 	}
 	for _, name := range d.files {
-		if err := d.aim(name); err != nil {
-			return d.failed(name, err)
+		if err := d.prepare(name); err != nil {
+			return d.wrapError(name, err)
 		}
 	}
 	return d.move()
 }
 
-// failed returns the error of a file of the folder, or of the folder itself.
-func (d *Folder) failed(name string, err error) error {
+// wrapError returns the error for a file of the folder, or for the folder itself if name is empty.
+func (d *Folder) wrapError(name string, err error) error {
 	if name = filepath.Join(d.name, name); err == nil {
 		return nil
 	}
-	return failed(name, name, err)
+	return newError(name, name, err)
 }
 
-// aim makes sure that a file has a place, and gives it the permissions of the one that it replaces.
-func (d *Folder) aim(name string) error {
+// prepare checks the destination of a file, and gives the file the permissions of the one that it replaces.
+func (d *Folder) prepare(name string) error {
 	target := filepath.Join(d.name, name)
 	if err := d.tracker.inputs().Claim(target); err != nil {
 		return err
@@ -144,10 +144,10 @@ func (d *Folder) aim(name string) error {
 	return cmp.Or(keepMode(made, info.Mode().Perm()), made.Close())
 }
 
-// move moves every file to its place.
+// move moves every file to its destination.
 func (d *Folder) move() error {
 	if err := os.MkdirAll(d.path, 0o777); err != nil {
-		return d.failed("", err)
+		return d.wrapError("", err)
 	}
 	for _, name := range d.files {
 		to := filepath.Join(d.path, name)
@@ -156,13 +156,13 @@ func (d *Folder) move() error {
 			err = os.Rename(filepath.Join(d.temp, name), to)
 		}
 		if err != nil {
-			return d.failed(name, err)
+			return d.wrapError(name, err)
 		}
 	}
 	return nil
 }
 
-// Abort throws the files away that have not been moved. It does nothing to a Folder that is done with, and takes nil.
+// Abort removes the files that have not been moved. It does nothing after Commit or Abort, or if d is nil.
 func (d *Folder) Abort() {
 	if d != nil && d.temp != "" {
 		d.tracker.remove(d.temp)

@@ -12,8 +12,8 @@ import (
 	"fence/internal/tempfiles"
 )
 
-// Tracker keeps what is under way, so that a program that is told to stop can throw it away. The zero value is ready,
-// and may be used by several goroutines.
+// Tracker records the unfinished files, so that an interrupted program can remove them. The zero value is ready, and
+// may be used by several goroutines.
 type Tracker struct {
 	temps   map[string]bool
 	stopped bool
@@ -36,13 +36,13 @@ func (t *Tracker) inputs() *infile.Guard {
 	return t.guard
 }
 
-// moving is held while files move to their places, and while something is made or thrown away. A program that is told
-// to stop therefore does so before or after the commit of several files, and never within one.
+// moving is held while files are renamed to their destinations, and while a temporary file is created or removed. An
+// interrupted program therefore stops before or after the commit of several files, and never within one.
 var moving sync.Mutex
 
-// Abort throws away all that was begun and not committed. Nothing can be begun or committed afterwards: that is
+// Abort removes all files that were created and not committed. Later attempts to create or commit one fail with
 // ErrStopped. It is for a program that ends without its deferred calls, and may be called while other goroutines still
-// write. Some systems, such as Windows, do not let a file go that is open.
+// write. Some systems, such as Windows, cannot remove an open file.
 func (t *Tracker) Abort() {
 	moving.Lock()
 	defer moving.Unlock()
@@ -53,24 +53,24 @@ func (t *Tracker) Abort() {
 	t.temps = nil
 }
 
-// isStopped says whether all has been thrown away. The caller holds moving.
+// isStopped reports whether Abort has been called. The caller holds moving.
 func (t *Tracker) isStopped() bool { return t != nil && t.stopped }
 
 // These end the name of an unfinished file, and that of the copy of a replaced one, which may be its only copy.
 const unfinished, replaced = ".part", ".old"
 
-// openBeside makes a file beside another.
+// openBeside creates a temporary file next to path.
 func (t *Tracker) openBeside(path, suffix string, mode fs.FileMode) (file *os.File, err error) {
-	_, err = t.beside(filepath.Dir(path), path, suffix, func(temp string) error {
+	_, err = t.createTemp(filepath.Dir(path), path, suffix, func(temp string) error {
 		file, err = os.OpenFile(temp, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 		return err
 	})
 	return file, err
 }
 
-// beside makes something under a new name in a folder, and keeps it in mind. What a process of the same number has left
-// behind is not touched.
-func (t *Tracker) beside(folder, path, suffix string, make func(temp string) error) (string, error) {
+// createTemp creates a file or folder under a new name in a folder, and tracks it. It does not touch the leftovers of
+// an earlier process with the same id.
+func (t *Tracker) createTemp(folder, path, suffix string, make func(temp string) error) (string, error) {
 	moving.Lock()
 	defer moving.Unlock()
 	if t.isStopped() {
@@ -85,31 +85,31 @@ func (t *Tracker) beside(folder, path, suffix string, make func(temp string) err
 			continue
 		}
 		if err == nil && t != nil {
-			t.keep(temp)
+			t.track(temp)
 			tempfiles.Announce(temp)
 		}
 		return temp, err
 	}
 }
 
-func (t *Tracker) keep(temp string) {
+func (t *Tracker) track(temp string) {
 	if t.temps == nil {
 		t.temps = map[string]bool{}
 	}
 	t.temps[temp] = true
 }
 
-// forget lets what has moved to its place stay there. The caller holds moving.
-func (t *Tracker) forget(temp string) {
+// untrack stops tracking a file, so that Abort does not remove it. The caller holds moving.
+func (t *Tracker) untrack(temp string) {
 	if t != nil {
 		delete(t.temps, temp)
 	}
 }
 
-// remove throws something away.
+// remove removes a temporary file or folder.
 func (t *Tracker) remove(temp string) {
 	moving.Lock()
 	defer moving.Unlock()
 	os.RemoveAll(temp) // what cannot be removed is in nobody's way
-	t.forget(temp)
+	t.untrack(temp)
 }

@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 )
 
-// chunk is a run of consecutive trials and the place of its results in the window.
+// chunk is a range of consecutive trials, with the position of its results in the window.
 type chunk struct {
 	index int    // number of the chunk
 	first int    // first trial
@@ -92,7 +92,7 @@ func (p *pool) run(start func() task, fold func(c *chunk) error) (int, error) {
 	return p.done, nil
 }
 
-// work is the life of one worker.
+// work runs chunks until none is left. It is the body of a worker's goroutine.
 func (p *pool) work(start func() task) {
 	c := &chunk{index: -1, trial: -1, in: "new worker"}
 	fail := func(err error) {
@@ -109,8 +109,8 @@ func (p *pool) work(start func() task) {
 	}
 }
 
-// guard runs a function of the caller and reports whether it returned. If it panicked or ended its goroutine, fail is
-// told.
+// guard runs a function of the caller, and reports whether it returned. If it panicked or ended its goroutine, guard
+// calls fail.
 func guard(c *chunk, run func(), fail func(error)) (ok bool) {
 	defer func() {
 		if !ok {
@@ -121,8 +121,8 @@ func guard(c *chunk, run func(), fail func(error)) (ok bool) {
 	return true
 }
 
-// fail notes an error, with p.mu held. Chunks after it are given up; those before it were handed out earlier, run to
-// their end and may fail in their turn, so that the error kept is the same whatever the number of workers.
+// fail records an error. The caller holds p.mu. Later chunks are abandoned. Earlier ones run to their end and may fail
+// too, so that the recorded error does not depend on the number of workers.
 func (p *pool) fail(index int, err error) {
 	if p.err == nil || index < p.errChunk {
 		p.err, p.errChunk = err, index
@@ -181,7 +181,7 @@ func (p *pool) foldOne(c *chunk) {
 	p.report(c.index)
 }
 
-// report tells progress the number of trials folded, unless it knows.
+// report calls progress with the number of trials folded, if that has changed.
 func (p *pool) report(index int) {
 	if p.progress == nil || p.done == p.reported {
 		return

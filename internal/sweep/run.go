@@ -17,7 +17,7 @@ const (
 	maxTrials    = int64(1e12)
 )
 
-// Options says how trials are run. The zero value is right for most sweeps. Neither the number of workers nor the
+// Options configures how trials are run. The zero value is right for most sweeps. Neither the number of workers nor the
 // progress function changes a result; the size of a chunk changes the last bits of a float sum.
 type Options struct {
 	Workers int // goroutines; 0 means GOMAXPROCS
@@ -30,7 +30,7 @@ type Options struct {
 	_ struct{}
 }
 
-// Validate returns every violation at once.
+// Validate returns an error that lists every invalid option.
 func (o Options) Validate() error {
 	var errs []error
 	if o.Workers < 0 {
@@ -163,7 +163,7 @@ func Each[R any](ctx context.Context, n int, opt Options, newWorker func() func(
 	return done, nil
 }
 
-// checkArguments returns every violation of what Run and Each ask of their arguments.
+// checkArguments returns an error that lists every invalid argument of Run or Each.
 func checkArguments(n int, opt Options, nilFunction bool) error {
 	var errs []error
 	if n < 1 || int64(n) > maxTrials {
@@ -175,7 +175,7 @@ func checkArguments(n int, opt Options, nilFunction bool) error {
 	return errors.Join(append(errs, opt.Validate())...)
 }
 
-// workers returns the number of goroutines for so many chunks.
+// workers returns the number of goroutines for a number of chunks.
 func (o Options) workers(chunks int) int {
 	return min(cmp.Or(o.Workers, runtime.GOMAXPROCS(0)), chunks)
 }

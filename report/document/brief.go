@@ -75,11 +75,11 @@ func Doubt(label, text string) Line {
 
 func (p Prose) layout(screen Screen) (lines []Text) {
 	isTooWide := func(l Line) bool {
-		return l.Drawing && slices.Concat(l.Prefix, l.Text).escaped().width() > screen.Width
+		return l.Drawing && slices.Concat(l.Prefix, l.Text).escape().width() > screen.Width
 	}
 	draws := screen.Terminal && !slices.ContainsFunc(p, isTooWide) // a part of a drawing would mislead
 	for _, l := range p {
-		prefix, text := l.Prefix.escaped(), l.Text.escaped()
+		prefix, text := l.Prefix.escape(), l.Text.escape()
 		switch {
 		case text.width() == 0:
 		case !l.Drawing:
@@ -117,13 +117,13 @@ func (b *Brief) FitsRequired() bool {
 		// Each call drops one line.
 	}
 	terminal := Screen{Width: BriefWidth, Terminal: true}
-	_, _, onTerminal := b.surround(terminal)
-	_, _, inPipe := b.surround(Screen{Width: BriefWidth})
+	_, _, onTerminal := b.layoutMargins(terminal)
+	_, _, inPipe := b.layoutMargins(Screen{Width: BriefWidth})
 	return len(layoutBlocks(blocks, terminal)) <= min(onTerminal, inPipe)
 }
 
-// surround returns the lines above and below the body, and the number of lines that they leave for it.
-func (b *Brief) surround(screen Screen) (top, bottom []Text, room int) {
+// layoutMargins returns the lines above and below the body, and the number of lines that they leave for it.
+func (b *Brief) layoutMargins(screen Screen) (top, bottom []Text, room int) {
 	height := BriefHeight * BriefWidth / screen.Width // a narrow terminal scrolls, and shows no less
 	top = Prose{{Text: Styled(b.Answer, display.Bold)}, {Text: Styled(b.Detail, 0)}}.layout(screen)
 	bottom = Prose{{Text: Styled(b.Ran, display.Dim)}, {Text: Styled(b.More, display.Dim)}}.layout(screen)
@@ -140,7 +140,7 @@ func (b *Brief) surround(screen Screen) (top, bottom []Text, room int) {
 
 // layout returns the lines of the screen.
 func (b *Brief) layout(screen Screen) []Text {
-	top, bottom, room := b.surround(screen)
+	top, bottom, room := b.layoutMargins(screen)
 	if b.Scrolls {
 		room = math.MaxInt
 	}
@@ -174,8 +174,10 @@ func fitBody(blocks []Block, screen Screen, room int) []Text {
 	}
 }
 
-// omission returns the line that stands for things that were left out.
-func omission(n int, noun string) Text { return Styled("… and "+frame.Counted(n, noun), display.Dim) }
+// omissionLine returns the line that counts the omitted rows or columns.
+func omissionLine(n int, noun string) Text {
+	return Styled("… and "+frame.Counted(n, noun), display.Dim)
+}
 
 // dropOptional removes the last optional line, and reports whether there was one.
 func dropOptional(blocks []Block) bool {

@@ -19,10 +19,10 @@ import (
 	"fence/plots"
 )
 
-// Wide is how wide text is that nobody gave a width, in characters.
+// Wide is the default width of text, in characters.
 const Wide = 120
 
-// Document is some parts in their order.
+// Document is a sequence of parts.
 type Document struct {
 	// Title makes it a page of its own, with the Command that made it below the title. Text and LaTeX show neither.
 	Title, Command string
@@ -31,7 +31,7 @@ type Document struct {
 	Folder string
 }
 
-// Part is one of the types below, or a [Table]. One that has nothing to say is left out.
+// Part is one of the types below, or a [Table]. An empty part is left out.
 type Part interface{ empty() bool }
 
 type (
@@ -81,8 +81,8 @@ func (p Section) empty() bool   { return p == "" }
 func (p Heading) empty() bool   { return p == "" }
 func (p Caption) empty() bool   { return p == Caption{} }
 func (p Paragraph) empty() bool { return p == "" }
-func (p Lines) empty() bool     { return filled(p) == nil }
-func (p Notes) empty() bool     { return filled(p) == nil }
+func (p Lines) empty() bool     { return dropEmpty(p) == nil }
+func (p Notes) empty() bool     { return dropEmpty(p) == nil }
 func (p Code) empty() bool      { return p == "" }
 func (p List) empty() bool      { return len(p.Items) == 0 }
 func (p Figure) empty() bool    { return p.Figure == nil }
@@ -103,7 +103,7 @@ func Of(parts ...Part) *Document { return &Document{Parts: parts} }
 // Add adds parts at the end.
 func (d *Document) Add(parts ...Part) { d.Parts = append(d.Parts, parts...) }
 
-// Screen is where text is shown.
+// Screen describes the terminal or pipe that receives text.
 type Screen struct {
 	Width    int  // in characters; 0 is Wide
 	Terminal bool // tables that are to fit it do
@@ -115,15 +115,15 @@ func (d *Document) Write(w io.Writer, format string, screen Screen) (err error) 
 	b := bufio.NewWriterSize(w, 1<<16)
 	switch format {
 	case "txt":
-		d.text(b, screen)
+		d.writeText(b, screen)
 	case "md":
-		d.markdown(b)
+		d.writeMarkdown(b)
 	case "html":
-		err = d.page(b)
+		err = d.writePage(b)
 	case "cell":
-		err = d.html(b, d.Parts)
+		err = d.writeHTML(b, d.Parts)
 	case "tex":
-		err = d.latex(b)
+		err = d.writeLaTeX(b)
 	default:
 		err = fmt.Errorf("format = %q: must be txt, md, html or tex", format)
 	}
@@ -133,13 +133,14 @@ func (d *Document) Write(w io.Writer, format string, screen Screen) (err error) 
 	return b.Flush()
 }
 
-// flat yields the parts that are not empty, with folds open, and with tables in their parts if that is asked for.
-func flat(parts []Part, tables bool) iter.Seq[Part] {
+// flatten yields the parts that are not empty, with folds opened. If tables is true, it also splits each table into its
+// parts.
+func flatten(parts []Part, tables bool) iter.Seq[Part] {
 	return func(yield func(Part) bool) {
 		for _, part := range parts {
 			within := []Part{part}
 			if fold, ok := part.(Fold); ok && !fold.empty() {
-				within = append([]Part{Heading(fold.Title)}, slices.Collect(flat(fold.Parts, tables))...)
+				within = append([]Part{Heading(fold.Title)}, slices.Collect(flatten(fold.Parts, tables))...)
 			} else if table, ok := part.(*Table); ok && tables && table != nil {
 				within = table.parts()
 			}
@@ -152,25 +153,25 @@ func flat(parts []Part, tables bool) iter.Seq[Part] {
 	}
 }
 
-// paragraphs returns the texts of a part that has nothing else.
+// paragraphs returns the texts of a part that consists only of text, and otherwise nil.
 func paragraphs(part Part) []string {
 	switch p := part.(type) {
 	case Paragraph:
 		return []string{string(p)}
 	case Lines:
-		return filled(p)
+		return dropEmpty(p)
 	case Notes:
-		return filled(p)
+		return dropEmpty(p)
 	}
 	return nil
 }
 
-func filled(texts []string) []string {
+func dropEmpty(texts []string) []string {
 	return sliceutil.Where(texts, func(text string) bool { return text != "" })
 }
 
-// named returns a row as a sentence, each cell behind the name of its column.
-func (p Rows) named(row []string) string {
+// formatAsSentence returns a row as a sentence, with each cell after the name of its column.
+func (p Rows) formatAsSentence(row []string) string {
 	last := len(p.Head) - 1
 	var cells []string
 	for i, cell := range row[:last] {

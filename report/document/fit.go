@@ -7,7 +7,7 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// A ShrinkOrder says which columns are cut first to fit a table into a terminal.
+// ShrinkOrder is the order in which columns are cut to fit a table into a terminal.
 type ShrinkOrder struct {
 	First []int // columns that are cut first, in this order: what they say can be asked for apart
 	Below int   // where that is not enough, columns from this one on stand in a second line of each row
@@ -17,18 +17,18 @@ type ShrinkOrder struct {
 // come down to a legible width.
 const leastCell, legible = 10, 24
 
-// fitted is the table as it fits a terminal: no line is wider, and no column of text comes twice.
-func (s *Table) fitted(width int) *Table {
+// fitWidth returns the table as it fits a terminal: no line is wider, and no column of text is repeated.
+func (s *Table) fitWidth(width int) *Table {
 	all, widths := sliceutil.UpTo(len(s.Head)), s.widths()
 	if s.Labels < len(s.Head) && s.Shrink == nil {
 		return s // figures that do not fit come below
 	}
-	if across(widths, all) <= width {
+	if lineWidth(widths, all) <= width {
 		whole := *s
 		whole.Clip = 0
 		return &whole
 	}
-	if out := s.hung(widths, width); out != nil {
+	if out := s.wrapLastColumn(widths, width); out != nil {
 		return out
 	}
 	out := *s
@@ -50,9 +50,9 @@ func (s *Table) fitted(width int) *Table {
 	return &out
 }
 
-// cut narrows the columns that give way until a line fits, and reports whether it does.
+// cut narrows the columns in First until a line fits, and reports whether it does.
 func (g *ShrinkOrder) cut(widths, cols []int, room int) bool {
-	over := across(widths, cols) - room
+	over := lineWidth(widths, cols) - room
 	for _, least := range []int{legible, leastCell} {
 		for _, i := range g.First {
 			if over > 0 && slices.Contains(cols, i) {
@@ -67,7 +67,7 @@ func (g *ShrinkOrder) cut(widths, cols []int, room int) bool {
 
 // squeeze narrows the widest columns until a line fits.
 func squeeze(widths, cols []int, room int) {
-	for across(widths, cols) > room {
+	for lineWidth(widths, cols) > room {
 		widest := slices.MaxFunc(cols, func(i, j int) int { return widths[i] - widths[j] })
 		if widths[widest] == 1 {
 			return
@@ -76,8 +76,8 @@ func squeeze(widths, cols []int, room int) {
 	}
 }
 
-// across is how wide a line of columns is.
-func across(widths, cols []int) int {
+// lineWidth returns the width of a line with the given columns.
+func lineWidth(widths, cols []int) int {
 	total := 2 * (len(cols) - 1)
 	for _, i := range cols {
 		total += widths[i]
@@ -111,11 +111,11 @@ func (s *Table) cut(widths []int) {
 	}
 }
 
-// hung is the table with its last column broken into lines, where that is a text beside labels that leave room for it, and
-// nil elsewhere.
-func (s *Table) hung(widths []int, width int) *Table {
+// wrapLastColumn returns the table with its last column wrapped, if that is text and the labels leave enough space.
+// Otherwise it returns nil.
+func (s *Table) wrapLastColumn(widths []int, width int) *Table {
 	last := len(s.Head) - 1
-	room := width - (across(widths, sliceutil.UpTo(last+1)) - widths[last])
+	room := width - (lineWidth(widths, sliceutil.UpTo(last+1)) - widths[last])
 	if s.Shrink != nil || room < 2*leastCell {
 		return nil
 	}

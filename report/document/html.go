@@ -23,16 +23,16 @@ var style string
 // Style returns the style sheet of a page, for a caller that puts documents in the format cell into a page of its own.
 func Style() string { return style }
 
-// page writes a file that needs no network and has no script. Its policy has the browser hold it to that.
-func (d *Document) page(w *bufio.Writer) error {
+// writePage writes an HTML page that needs no network and has no script. Its content security policy enforces that.
+func (d *Document) writePage(w *bufio.Writer) error {
 	title, sum := d.Title, sha256.Sum256([]byte(style))
 	var contents string
-	for part := range flat(d.Parts, true) {
+	for part := range flatten(d.Parts, true) {
 		switch p := part.(type) {
 		case Caption:
 			title = cmp.Or(title, p.Command)
 		case Section:
-			contents += fmt.Sprintf("<li><a href=\"#%s\">%s</a></li>\n", anchor(p), escaped(string(p)))
+			contents += fmt.Sprintf("<li><a href=\"#%s\">%s</a></li>\n", anchor(p), escapeHTML(string(p)))
 		}
 	}
 	fmt.Fprintf(w, `<!DOCTYPE html>
@@ -46,28 +46,31 @@ func (d *Document) page(w *bufio.Writer) error {
 <style>%s</style>
 </head>
 <body>
-`, base64.StdEncoding.EncodeToString(sum[:]), escaped(title), style)
+`, base64.StdEncoding.EncodeToString(sum[:]), escapeHTML(title), style)
 	if d.Title != "" {
-		fmt.Fprintf(w, "<header>\n<h1>%s</h1>\n<p class=\"about\">%s</p>\n</header>\n", escaped(title),
-			strings.TrimSuffix(trace.Program+"; <code>"+escaped(d.Command)+"</code>", "; <code></code>"))
+		fmt.Fprintf(w, "<header>\n<h1>%s</h1>\n<p class=\"about\">%s</p>\n</header>\n", escapeHTML(title),
+			strings.TrimSuffix(trace.Program+"; <code>"+escapeHTML(d.Command)+"</code>", "; <code></code>"))
 	}
 	if contents != "" {
 		fmt.Fprintf(w, "<nav aria-label=\"Contents\">\n<ol>\n%s</ol>\n</nav>\n", contents)
 	}
 	w.WriteString("<main>\n")
-	err := d.html(w, d.Parts)
+	err := d.writeHTML(w, d.Parts)
 	w.WriteString("</main>\n</body>\n</html>\n")
 	return err
 }
 
-// html writes parts for the body of a page. They can be read without the style sheet, as in a notebook.
-func (d *Document) html(w *bufio.Writer, parts []Part) error { return d.htmlFrom(w, parts, new(int)) }
+// writeHTML writes parts for the body of a page. They can be read without the style sheet, as in a notebook.
+func (d *Document) writeHTML(w *bufio.Writer, parts []Part) error {
+	return d.writeHTMLFrom(w, parts, new(int))
+}
 
-// htmlFrom is like html, after the given number of figures. It counts on, so that folds do not repeat a number.
-func (d *Document) htmlFrom(w *bufio.Writer, parts []Part, figures *int) (err error) {
+// writeHTMLFrom is like writeHTML, after the given number of figures. It advances that count, so that folds do not
+// repeat a number.
+func (d *Document) writeHTMLFrom(w *bufio.Writer, parts []Part, figures *int) (err error) {
 	each := func(open, end string, texts ...string) {
-		for _, text := range filled(texts) {
-			w.WriteString(open + escaped(text) + end + "\n")
+		for _, text := range dropEmpty(texts) {
+			w.WriteString(open + escapeHTML(text) + end + "\n")
 		}
 	}
 	for _, part := range parts {
@@ -76,10 +79,10 @@ func (d *Document) htmlFrom(w *bufio.Writer, parts []Part, figures *int) (err er
 		}
 		switch p := part.(type) {
 		case *Table:
-			err = errors.Join(err, d.html(w, p.parts()))
+			err = errors.Join(err, d.writeHTML(w, p.parts()))
 		case Fold:
 			each(map[bool]string{false: "<details>", true: `<details open="">`}[p.Open]+"<summary>", "</summary>", p.Title)
-			err = errors.Join(err, d.htmlFrom(w, p.Parts, figures))
+			err = errors.Join(err, d.writeHTMLFrom(w, p.Parts, figures))
 			w.WriteString("</details>\n")
 		case Section:
 			each(`<h2 id="`+anchor(p)+`">`, "</h2>", string(p))
@@ -101,12 +104,12 @@ func (d *Document) htmlFrom(w *bufio.Writer, parts []Part, figures *int) (err er
 			w.WriteString("</ul>\n")
 		case Figure:
 			*figures++
-			err = errors.Join(err, d.figure(w, p, *figures))
+			err = errors.Join(err, d.writeFigure(w, p, *figures))
 		case grid:
-			p.html(w)
+			p.writeHTML(w)
 		case Rows:
 			each("<p>", "</p>", p.Title)
-			p.html(w)
+			p.writeHTML(w)
 			each(`<p class="about">`, "</p>", p.More)
 		default:
 			each("<p>", "</p>", paragraphs(part)...)
@@ -115,8 +118,8 @@ func (d *Document) htmlFrom(w *bufio.Writer, parts []Part, figures *int) (err er
 	return err
 }
 
-// escaped escapes markup, and characters such as those that reverse the rest of a line.
-func escaped(text string) string { return html.EscapeString(display.Line(text)) }
+// escapeHTML escapes markup, and characters such as those that reverse the rest of a line.
+func escapeHTML(text string) string { return html.EscapeString(display.Line(text)) }
 
 // Anchor is the invisible target of links to the section with this title, for a section that is shown as a fold.
 // Only HTML has it.
@@ -124,20 +127,20 @@ type Anchor string
 
 func (p Anchor) empty() bool { return p == "" }
 
-// anchor is what a link within the page names a section by.
+// anchor returns the id by which links within the page refer to a section.
 func anchor(title Section) string {
 	return regexp.MustCompile(`[^a-z0-9-]`).ReplaceAllString(strings.ReplaceAll(strings.ToLower(string(title)), " ", "-"), "")
 }
 
-// html aligns figures by attribute, so that they need no style sheet.
-func (s grid) html(w *bufio.Writer) {
-	right := s.right()
+// writeHTML writes the cells. It aligns numbers by attribute, so that they need no style sheet.
+func (s grid) writeHTML(w *bufio.Writer) {
+	right := s.rightAligned()
 	line := func(tag string, cells []string) {
 		w.WriteString("<tr>")
 		for i, cell := range cells {
 			text := strings.TrimLeft(cell, " ")
 			fmt.Fprintf(w, `<%s align="%s">%s%s</%[1]s>`, tag, map[bool]string{false: "left", true: "right"}[right[i]],
-				strings.Repeat("&nbsp;", len(cell)-len(text)), escaped(text))
+				strings.Repeat("&nbsp;", len(cell)-len(text)), escapeHTML(text))
 		}
 		w.WriteString("</tr>\n")
 	}
@@ -150,28 +153,28 @@ func (s grid) html(w *bufio.Writer) {
 	w.WriteString("</tbody>\n</table>\n</div>\n")
 }
 
-// html gives each cell the name of its column, for a narrow screen.
-func (p Rows) html(w *bufio.Writer) {
+// writeHTML writes the rows. Each cell has the name of its column, for a narrow screen.
+func (p Rows) writeHTML(w *bufio.Writer) {
 	fmt.Fprintf(w, "<table class=\"rows\">\n<thead><tr><th>%s</th></tr></thead>\n<tbody>\n", strings.Join(p.Head, "</th><th>"))
 	for row, marked := range p.All {
 		w.WriteString(map[bool]string{false: "<tr>", true: `<tr class="marked">`}[marked])
 		for i, cell := range row {
-			fmt.Fprintf(w, `<td align="left" data-name="%s">%s</td>`, p.Head[i], escaped(cell))
+			fmt.Fprintf(w, `<td align="left" data-name="%s">%s</td>`, p.Head[i], escapeHTML(cell))
 		}
 		w.WriteString("</tr>\n")
 	}
 	w.WriteString("</tbody>\n</table>\n")
 }
 
-// figure writes a picture with its caption and its alternative text.
-func (d *Document) figure(w *bufio.Writer, p Figure, number int) error {
+// writeFigure writes a picture with its caption and its alternative text.
+func (d *Document) writeFigure(w *bufio.Writer, p Figure, number int) error {
 	const pixels = 96.0 / 72 // of a style sheet in a point
 	width, height, err := p.Size()
 	if err != nil {
 		return err
 	}
-	caption, alt := p.words(number)
-	image := fmt.Sprintf(`alt="%s" width="%.0f" height="%.0f">`, escaped(alt), width*pixels, height*pixels)
+	caption, alt := p.describe(number)
+	image := fmt.Sprintf(`alt="%s" width="%.0f" height="%.0f">`, escapeHTML(alt), width*pixels, height*pixels)
 	class, link := map[bool]string{false: "column", true: "page"}[width > plots.SingleColumn], ""
 	if file := d.Folder + p.Name; d.Folder != "" {
 		image = fmt.Sprintf(`<a href="%s.png"><img src="%[1]s.svg" %s</a>`, file, image)
@@ -186,6 +189,6 @@ func (d *Document) figure(w *bufio.Writer, p Figure, number int) error {
 		err = cmp.Or(errWide, errNarrow)
 	}
 	fmt.Fprintf(w, "<figure class=%q>\n<div tabindex=\"0\">%s</div>\n<figcaption>%s%s</figcaption>\n</figure>\n", class, image,
-		escaped(caption), link)
+		escapeHTML(caption), link)
 	return err
 }

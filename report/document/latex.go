@@ -14,17 +14,17 @@ import (
 	"fence/internal/textutil"
 )
 
-// Typewritten is how many characters of a drawing fit the line of an article in a small size.
-const Typewritten = 80
+// TypewriterWidth is the number of characters of a drawing that fit the line of an article in small type.
+const TypewriterWidth = 80
 
-// latex writes what an article can take in with \input. It has no pictures, which need files of their own.
+// writeLaTeX writes LaTeX that an article can include with \input. It has no pictures, which need files of their own.
 // Running text is set with \sloppy, because TeX cannot hyphenate the names and times in it.
-func (d *Document) latex(w *bufio.Writer) error {
+func (d *Document) writeLaTeX(w *bufio.Writer) error {
 	set := func(text string) string { return display.LaTeX(display.Line(text)) }
-	for part := range flat(d.Parts, false) {
+	for part := range flatten(d.Parts, false) {
 		switch p := part.(type) {
 		case *Table:
-			if err := p.latex(w); err != nil {
+			if err := p.writeLaTeX(w); err != nil {
 				return err
 			}
 		case Section:
@@ -44,7 +44,7 @@ func (d *Document) latex(w *bufio.Writer) error {
 		case Rows: // their sentences would not fit the cells of a table
 			fmt.Fprintf(w, "\n%s\n\\begin{itemize}\\sloppy\n", set(p.Title))
 			for row := range p.All {
-				fmt.Fprintf(w, "\\item %s\n", set(p.named(row)))
+				fmt.Fprintf(w, "\\item %s\n", set(p.formatAsSentence(row)))
 			}
 			fmt.Fprintf(w, "\\end{itemize}\n%s\n", set(p.More))
 		default:
@@ -56,9 +56,9 @@ func (d *Document) latex(w *bufio.Writer) error {
 	return nil
 }
 
-// latex writes a table, and the drawing below it. The caption says what a paper needs: what was run, what the
+// writeLaTeX writes a table, and the drawing below it. The caption says what a paper needs: what was run, what the
 // brackets are, and the caveats. Comments above the table have the other texts. The label is the name of the command.
-func (s *Table) latex(w *bufio.Writer) error {
+func (s *Table) writeLaTeX(w *bufio.Writer) error {
 	table := &papertable.Table{Head: s.Head, Rows: s.dottedRows(), Right: s.rightUnlessProse(), Labels: s.Labels}
 	caption := slices.Concat([]string{cmp.Or(s.InPaper, s.Caption)}, s.Notes[:min(1, len(s.Notes))], s.Caveats)
 	table.Caption = textutil.Sentences("", caption...)
@@ -79,9 +79,9 @@ func (s *Table) latex(w *bufio.Writer) error {
 // prose matches a cell with two words in a row or a very long one, unlike a number with its unit or interval.
 var prose = lazyregexp.New(`\pL\S* +\S*\pL{2}|\pL\S{24}`)
 
-// rightUnlessProse is like right, but aligns columns of prose to the left, so that they can be wrapped.
+// rightUnlessProse is like rightAligned, but aligns columns of prose to the left, so that they can be wrapped.
 func (s *Table) rightUnlessProse() []bool {
-	right := s.right()
+	right := s.rightAligned()
 	for i := range right {
 		if slices.ContainsFunc(s.Rows, func(row []string) bool { return prose.MatchString(row[i]) }) {
 			right[i] = false

@@ -211,12 +211,12 @@ func (l *Listing) layout(screen Screen) []Text {
 	}
 	switch {
 	case l.Omitted > 0 && dropped > 0:
-		lines = append(lines, slices.Concat(omission(l.Omitted, "more row"), Styled(" ", 0),
-			omission(dropped, "more column")).cut(screen.Width))
+		lines = append(lines, slices.Concat(omissionLine(l.Omitted, "more row"), Styled(" ", 0),
+			omissionLine(dropped, "more column")).cut(screen.Width))
 	case l.Omitted > 0:
-		lines = append(lines, omission(l.Omitted, "more row"))
+		lines = append(lines, omissionLine(l.Omitted, "more row"))
 	case dropped > 0:
-		lines = append(lines, omission(dropped, "more column"))
+		lines = append(lines, omissionLine(dropped, "more column"))
 	}
 	return lines
 }

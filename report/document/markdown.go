@@ -13,23 +13,23 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// markdown writes the parts with a blank line between them.
-func (d *Document) markdown(w *bufio.Writer) {
+// writeMarkdown writes the parts with a blank line between them.
+func (d *Document) writeMarkdown(w *bufio.Writer) {
 	between, figures := "", 0
 	block := func(text string) {
 		w.WriteString(between + text)
 		between = "\n"
 	}
 	paragraph := func(texts ...string) {
-		for _, text := range filled(texts) {
+		for _, text := range dropEmpty(texts) {
 			block(oneLine(text) + "\n")
 		}
 	}
 	if d.Title != "" {
 		block(display.Heading(1, d.Title) + "\n")
-		block(strings.Join(filled([]string{trace.Program, code(d.Command)}), "; ") + "\n")
+		block(strings.Join(dropEmpty([]string{trace.Program, code(d.Command)}), "; ") + "\n")
 	}
-	for part := range flat(d.Parts, true) {
+	for part := range flatten(d.Parts, true) {
 		switch p := part.(type) {
 		case Section:
 			block(display.Heading(2, string(p)) + "\n")
@@ -40,7 +40,7 @@ func (d *Document) markdown(w *bufio.Writer) {
 				block(code(p.Command) + "\n")
 			}
 		case Paragraph:
-			block(wrapped(string(p)) + "\n")
+			block(wrapMarkdown(string(p)) + "\n")
 		case Code:
 			block(display.CodeBlock("text", string(p)))
 		case List:
@@ -48,19 +48,20 @@ func (d *Document) markdown(w *bufio.Writer) {
 			block("- " + strings.Join(sliceutil.Map(p.Items, oneLine), "\n- ") + "\n")
 		case Figure:
 			if figures++; d.Folder != "" {
-				caption, alt := p.words(figures)
+				caption, alt := p.describe(figures)
 				alt = strings.NewReplacer("[", `\[`, "]", `\]`).Replace(display.Markdown(alt))
-				block(fmt.Sprintf("![%s](%s%s.svg)\n\n%s\n[PNG](%[2]s%[3]s.png)\n", alt, d.Folder, p.Name, wrapped(caption)))
+				block(fmt.Sprintf("![%s](%s%s.svg)\n\n%s\n[PNG](%[2]s%[3]s.png)\n", alt, d.Folder, p.Name,
+					wrapMarkdown(caption)))
 			}
 		case grid:
 			block("")
-			cells(w, p.Head, p.right(), func(yield func([]string, bool) bool) {
+			writeMarkdownTable(w, p.Head, p.rightAligned(), func(yield func([]string, bool) bool) {
 				_ = slices.ContainsFunc(p.Rows, func(row []string) bool { return !yield(row, false) })
 			})
 		case Rows:
 			paragraph(p.Title)
 			block("")
-			cells(w, p.Head, make([]bool, len(p.Head)), p.All)
+			writeMarkdownTable(w, p.Head, make([]bool, len(p.Head)), p.All)
 			paragraph(p.More)
 		default:
 			paragraph(paragraphs(part)...)
@@ -68,8 +69,8 @@ func (d *Document) markdown(w *bufio.Writer) {
 	}
 }
 
-// cells writes a table of Markdown row by row.
-func cells(w *bufio.Writer, head []string, right []bool, rows iter.Seq2[[]string, bool]) {
+// writeMarkdownTable writes a Markdown table row by row.
+func writeMarkdownTable(w *bufio.Writer, head []string, right []bool, rows iter.Seq2[[]string, bool]) {
 	write := func(row []string, _ bool) bool {
 		for _, cell := range row {
 			if !isOrdinary(cell) {
@@ -90,7 +91,7 @@ func oneLine(text string) string {
 	return strings.ReplaceAll(display.Paragraphs(display.Line(text)), `\|`, "|")
 }
 
-func wrapped(text string) string { return display.Paragraphs(display.Hang(Wide, "", text)) }
+func wrapMarkdown(text string) string { return display.Paragraphs(display.Hang(Wide, "", text)) }
 
 func code(line string) string {
 	if line == "" {
@@ -99,8 +100,8 @@ func code(line string) string {
 	return display.Code(line)
 }
 
-// words returns the caption of a figure that has a number, and what it shows.
-func (p Figure) words(number int) (caption, alt string) {
+// describe returns the numbered caption of a figure, and its alternative text.
+func (p Figure) describe(number int) (caption, alt string) {
 	title, caption, alt := p.Words()
 	if title != "" {
 		title += ". "

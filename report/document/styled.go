@@ -22,7 +22,7 @@ func Styled(text string, style display.Style) Text { return Text{{text, style}} 
 
 func spaces(n int) Span { return Span{Text: strings.Repeat(" ", max(0, n))} }
 
-func (t Text) escaped() Text {
+func (t Text) escape() Text {
 	return sliceutil.Map(t, func(s Span) Span { return Span{display.Line(s.Text), s.Style} })
 }
 

@@ -11,8 +11,8 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// Table is a table for people, with the words around it. Cells are text, labels stand on the left, and names may have
-// several words. Whatever is empty is left out.
+// Table is a table for people, with its caption and notes. Cells are text, labels are on the left, and column names may
+// have several words. Empty fields are left out.
 type Table struct {
 	Answer           string // what the table comes to
 	Intro            []Part // follows Answer, except in LaTeX
@@ -39,7 +39,7 @@ type Table struct {
 // grid is the cells of a table without the words around them.
 type grid struct{ *Table }
 
-// parts returns what a table is made of, in every form but LaTeX, where it floats as a whole.
+// parts returns the parts of a table for every format but LaTeX, where it floats as a whole.
 func (s *Table) parts() []Part {
 	above, below := Caption{s.Caption, s.Command}, Caption{}
 	if s.InPaper != "" {
@@ -54,8 +54,8 @@ func (s *Table) parts() []Part {
 	return append(parts, Warnings(s.Caveats), Notes(s.Notes), Notes{s.Legend}, Code(s.Drawing), below)
 }
 
-// Lead adds a label before all columns.
-func (s *Table) Lead(name string, cell func(row int) string) {
+// PrependLabel adds a label column before all others.
+func (s *Table) PrependLabel(name string, cell func(row int) string) {
 	s.Head = slices.Insert(s.Head, 0, name)
 	for i := range s.Rows {
 		s.Rows[i] = slices.Insert(s.Rows[i], 0, cell(i))
@@ -69,8 +69,9 @@ func (s *Table) Lead(name string, cell func(row int) string) {
 	}
 }
 
-// printable is a copy whose cells have Go escapes for what would disturb a line, or move a terminal's cursor.
-func (s *Table) printable() *Table {
+// escape returns a copy whose cells have Go escapes for the characters that would break a line or move a terminal's
+// cursor.
+func (s *Table) escape() *Table {
 	plain := *s
 	plain.Head, plain.Notes = sliceutil.Map(s.Head, display.Line), slices.Clip(s.Notes)
 	plain.Rows = sliceutil.Map(s.Rows, func(row []string) []string { return sliceutil.Map(row, display.Line) })
@@ -89,7 +90,7 @@ func (s *Table) blocks(widths []int, width int) (all [][][]int) {
 	labels := columns[:s.Labels:s.Labels]
 	for from := s.Labels; from < len(s.Head); {
 		to := from + 1
-		for to < len(s.Head) && across(widths, append(labels, columns[from:to+1]...)) <= width {
+		for to < len(s.Head) && lineWidth(widths, append(labels, columns[from:to+1]...)) <= width {
 			to++
 		}
 		all = append(all, [][]int{append(labels, columns[from:to]...)})
@@ -98,21 +99,21 @@ func (s *Table) blocks(widths []int, width int) (all [][][]int) {
 	return all
 }
 
-// figured is a cell that holds a number, or nothing where a number could be.
-var figured = lazyregexp.New(`^(?:[<>]?[-−]?[0-9][0-9,]*(?:\.[0-9]+)?(?:e[-+]?[0-9]+)?|[-–]|)$`)
+// numberCell matches a cell that holds a number, a dash or nothing.
+var numberCell = lazyregexp.New(`^(?:[<>]?[-−]?[0-9][0-9,]*(?:\.[0-9]+)?(?:e[-+]?[0-9]+)?|[-–]|)$`)
 
-// numeric says whether every cell holds a number, such as the margins that say what the rows are about.
-func numeric(cells ...string) bool {
+// areNumbers reports whether the cells are a column of numbers, such as the margins that label the rows.
+func areNumbers(cells ...string) bool {
 	return slices.ContainsFunc(cells, func(c string) bool { return strings.ContainsAny(c, "0123456789") }) &&
-		!slices.ContainsFunc(cells, func(c string) bool { return !figured.MatchString(c) })
+		!slices.ContainsFunc(cells, func(c string) bool { return !numberCell.MatchString(c) })
 }
 
-// right says of each column whether it is aligned to the right: figures, and labels that are numbers.
-func (s *Table) right() []bool {
+// rightAligned reports for each column whether it is right-aligned. Results are, and so are labels that are numbers.
+func (s *Table) rightAligned() []bool {
 	out := make([]bool, len(s.Head))
 	for i := range out {
 		cells := sliceutil.Map(s.Rows, func(r []string) string { return r[i] })
-		out[i] = i >= s.Labels || numeric(cells...)
+		out[i] = i >= s.Labels || areNumbers(cells...)
 	}
 	return out
 }
@@ -131,12 +132,12 @@ func (s *Table) widths() []int {
 	return widths
 }
 
-// indent is how far the second line of a row stands to the right.
+// indent is the indentation of the second line of a row.
 const indent = 6
 
-// block writes a block of the table, whose rows have a line or two.
-func (s *Table) block(b *bufio.Writer, widths []int, lines [][]int) {
-	right := s.right()
+// writeBlock writes a block of the table, whose rows have a line or two.
+func (s *Table) writeBlock(b *bufio.Writer, widths []int, lines [][]int) {
+	right := s.rightAligned()
 	for k, cols := range lines {
 		names, high := make([][]string, len(s.Head)), 0
 		for _, i := range cols {
@@ -144,7 +145,7 @@ func (s *Table) block(b *bufio.Writer, widths []int, lines [][]int) {
 			high = max(high, len(names[i]))
 		}
 		for h := range high {
-			line(b, k*indent, widths, right, cols, func(i int) string {
+			writeLine(b, k*indent, widths, right, cols, func(i int) string {
 				if k := h - (high - len(names[i])); k >= 0 {
 					return names[i][k]
 				}
@@ -154,13 +155,13 @@ func (s *Table) block(b *bufio.Writer, widths []int, lines [][]int) {
 	}
 	for _, r := range s.Rows {
 		for k, cols := range lines {
-			line(b, k*indent, widths, right, cols, func(i int) string { return r[i] })
+			writeLine(b, k*indent, widths, right, cols, func(i int) string { return r[i] })
 		}
 	}
 }
 
-// line writes the cells of some columns below one another's.
-func line(b *bufio.Writer, from int, widths []int, right []bool, cols []int, cell func(i int) string) {
+// writeLine writes one line with the aligned cells of some columns.
+func writeLine(b *bufio.Writer, from int, widths []int, right []bool, cols []int, cell func(i int) string) {
 	l := strings.Repeat(" ", from)
 	for k, i := range cols {
 		text := cell(i)
@@ -177,9 +178,9 @@ func line(b *bufio.Writer, from int, widths []int, right []bool, cols []int, cel
 	b.WriteString(strings.TrimRight(l, " ") + "\n")
 }
 
-// Frame is the table as a frame of strings, its figures aligned to the right.
+// Frame returns the table as a frame of strings, with numbers right-aligned.
 func (s *Table) Frame() (frame.Frame, error) {
-	cols, right := make([]frame.Column, len(s.Head)), s.right()
+	cols, right := make([]frame.Column, len(s.Head)), s.rightAligned()
 	for i, name := range s.Head {
 		cells := sliceutil.Map(s.Rows, func(r []string) string { return r[i] })
 		if name == "" {

@@ -101,7 +101,7 @@ func TestLabelsThatAreNumbersAreAlignedToTheRight(t *testing.T) {
 	for want, cells := range map[bool][][]string{true: {{"1"}, {"1,000", "-"}, {"<0.0001", "2.5e-9"}, {"", "3"}, {"−2", "–"}},
 		false: {{}, {"-"}, {"1s"}, {"1", "all"}, {"C1.2"}, {"99.9 %"}, {"1-2"}}} {
 		for _, c := range cells {
-			if got := numeric(c...); got != want {
+			if got := areNumbers(c...); got != want {
 				t.Errorf("%q: numeric: got %v, want %v", c, got, want)
 			}
 		}

@@ -12,16 +12,16 @@ import (
 // leastWrapped is the least room for a text that wraps.
 const leastWrapped = 15
 
-// textWriter writes text of a width.
+// textWriter writes text that is wrapped to a width.
 type textWriter struct {
 	*bufio.Writer
 	width int
 }
 
-// text writes the parts with a blank line between them. It has no pictures.
-func (d *Document) text(w *bufio.Writer, screen Screen) {
+// writeText writes the parts with a blank line between them. It has no pictures.
+func (d *Document) writeText(w *bufio.Writer, screen Screen) {
 	t, between := textWriter{w, min(Wide, cmp.Or(screen.Width, Wide))}, ""
-	for part := range flat(screen.cut(d.Parts), true) {
+	for part := range flatten(screen.cut(d.Parts), true) {
 		if _, ok := part.(Figure); ok {
 			continue
 		}
@@ -62,8 +62,8 @@ func (screen Screen) cut(parts []Part) []Part {
 	parts = slices.Clone(parts)
 	for i, part := range parts {
 		if s, ok := part.(*Table); ok && s != nil {
-			if s = s.printable(); s.Fit && screen.Terminal && len(s.Head) > 0 {
-				s = s.fitted(cmp.Or(screen.Width, Wide))
+			if s = s.escape(); s.Fit && screen.Terminal && len(s.Head) > 0 {
+				s = s.fitWidth(cmp.Or(screen.Width, Wide))
 			}
 			if s.Clip > 0 {
 				s.cut(slices.Repeat([]int{s.Clip}, len(s.Head)))
@@ -74,13 +74,13 @@ func (screen Screen) cut(parts []Part) []Part {
 	return parts
 }
 
-// line writes a text that may hold anything behind a prefix that is safe.
+// line writes an untrusted text after a trusted prefix.
 func (t textWriter) line(prefix, text string) {
 	t.WriteString(display.Hang(max(t.width, display.Width(prefix)+min(t.width, leastWrapped)), prefix, text))
 }
 
 func (t textWriter) lines(texts ...string) {
-	for _, text := range filled(texts) {
+	for _, text := range dropEmpty(texts) {
 		t.line("", text)
 	}
 }
@@ -92,7 +92,7 @@ func (t textWriter) grid(s *Table) {
 		if i > 0 {
 			t.WriteByte('\n')
 		}
-		s.block(t.Writer, widths, lines)
+		s.writeBlock(t.Writer, widths, lines)
 	}
 }
 
@@ -129,7 +129,7 @@ func (t textWriter) rows(p Rows) {
 	fit(p.Head, false)
 	if display.Width(string(prefix))+leastWrapped > t.width && !long {
 		for row := range p.All {
-			t.line("- ", p.named(row))
+			t.line("- ", p.formatAsSentence(row))
 		}
 		return
 	}

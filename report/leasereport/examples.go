@@ -45,7 +45,7 @@ func findRace(ctx context.Context, e fencekit.Experiment, matches func(late, new
 	var found []example
 	runner := e.Runner()
 	for seed := e.Seed; seed < e.Seed+uint64(e.Trials) && ctx.Err() == nil; seed++ {
-		if found != nil && seed >= e.Seed+within {
+		if found != nil && seed >= e.Seed+searchedSeeds {
 			break
 		}
 		var stored *lease.Write

@@ -41,15 +41,15 @@ func faultList(matches func(lease.Sources) bool) (string, int64) {
 	return textutil.Join(names, "and"), int64(len(names))
 }
 
-// alone returns what happens without protection if only the given fault is on.
-func (in *intro) alone(source lease.Sources) outcome {
-	return under(in.faults[source], lease.Unprotected)
+// outcomeAlone returns what happens without protection if only the given fault is on.
+func (in *intro) outcomeAlone(source lease.Sources) outcome {
+	return outcomeUnder(in.faults[source], lease.Unprotected)
 }
 
-// faultsLead says which faults destroy work by themselves.
+// faultsLead returns the sentence that names the faults which destroy work by themselves.
 func (r *Report) faultsLead() string {
-	baseline := r.intro.alone(lease.NoSources).destroyed
-	names, n := faultList(func(s lease.Sources) bool { return r.intro.alone(s).destroyed > baseline })
+	baseline := r.intro.outcomeAlone(lease.NoSources).destroyed
+	names, n := faultList(func(s lease.Sources) bool { return r.intro.outcomeAlone(s).destroyed > baseline })
 	switch {
 	case n == 0 && baseline > 0:
 		return "None of them destroys more work than trials without a fault."
@@ -64,15 +64,17 @@ func (r *Report) faultsLead() string {
 	return "Only " + names + plural(n, " destroys work by itself.", " destroy work by themselves.")
 }
 
-// faultsNote says how the runs of the cards differ from the others, and what happens in them without any fault.
+// faultsNote returns the text on how the runs of the cards differ from the others, and what happens in them without any
+// fault.
 func (r *Report) faultsNote() template.HTML {
 	text := template.HTML("Each fault has trials of its own, so these counts do not add up to those above.")
 	if names, n := faultList(func(s lease.Sources) bool { return r.base.Sources&s == 0 }); n > 0 {
 		text += sentence(" Your parameters leave out %s; %s switched on only here.", names,
 			plural(n, "it is", "they are"))
 	}
-	if o := r.intro.alone(lease.NoSources); o.late > 0 {
-		text += sentence(" Even without a fault the lease is too short for %s, and %s.", counted(o.late, "write"),
+	if o := r.intro.outcomeAlone(lease.NoSources); o.late > 0 {
+		text += sentence(" Even without a fault the lease is too short for %s, and %s.",
+			formatBoldCount(o.late, "write"),
 			harmWords{verb: "destroy"}.clause(o.destroyed))
 	}
 	return text
@@ -81,7 +83,8 @@ func (r *Report) faultsNote() template.HTML {
 // faultText explains a fault, and says what helps against it.
 func (r *Report) faultText(source lease.Sources) template.HTML {
 	v := r.intro.faults[source]
-	bare, checked, fenced := under(v, lease.Unprotected), under(v, lease.Check), under(v, lease.Fencing)
+	bare, checked, fenced := outcomeUnder(v, lease.Unprotected), outcomeUnder(v, lease.Check),
+		outcomeUnder(v, lease.Fencing)
 	cause := template.HTML(template.HTMLEscapeString(source.Fault().Cause))
 	var remedy template.HTML
 	switch source {
@@ -104,10 +107,10 @@ func (r *Report) faultText(source lease.Sources) template.HTML {
 		} else if checked.cancelled > 0 {
 			remedy = sentence(" That fools the check: with a margin of %s, it passes %s that it should abort. "+
 				"Use a monotonic clock.",
-				timetext.Exact(r.intro.stepMargin(&r.base)), counted(checked.cancelled, "write"))
+				timetext.Exact(r.intro.stepMargin(&r.base)), formatBoldCount(checked.cancelled, "write"))
 		}
 	}
-	if bare.late <= r.intro.alone(lease.NoSources).late {
+	if bare.late <= r.intro.outcomeAlone(lease.NoSources).late {
 		return cause + remedy + " This fault adds no unlocked write here."
 	}
 	return cause + remedy

@@ -15,19 +15,19 @@ import (
 	"fence/report/views"
 )
 
-// figure puts a figure of a run on the page.
-func (r *Report) figure(name string, f *plots.Figure, found *fencekit.Picked, postures ...lease.Posture) error {
+// addRunFigure adds the figure of a run to the page.
+func (r *Report) addRunFigure(name string, f *plots.Figure, found *fencekit.Picked, postures ...lease.Posture) error {
 	e := fencekit.Experiment{Seed: found.Seed, Trials: 1, Params: found.Params, Postures: postures}
 	f.Width, f.Caption = plots.DoubleColumn, found.Why+" "+e.Describe()+"."
 	return r.illustrate(name, f, views.OriginOf(&e, frame.Frame{}))
 }
 
-// illustrate puts a figure on the page and notes what made it.
+// illustrate adds a figure to the page, and records its origin.
 func (r *Report) illustrate(name string, f *plots.Figure, from views.Origin) (err error) {
-	from = from.By("", r.opt.Inputs) // Save adds the command
+	from = from.WithCommand("", r.opt.Inputs) // Save adds the command
 	f.DPI = r.opt.DPI
 	f.Origin, err = from.Picture()
-	r.origins = append(r.origins, madeOrigin{Figure: name, Origin: from})
+	r.origins = append(r.origins, namedOrigin{Figure: name, Origin: from})
 	r.Page.Add(document.Figure{Name: name, Figure: f})
 	return err
 }
@@ -35,8 +35,8 @@ func (r *Report) illustrate(name string, f *plots.Figure, from views.Origin) (er
 // illustrator draws the figures of a section from its experiment and its table.
 type illustrator func(context.Context, *Report, *fencekit.Experiment, frame.Frame) error
 
-// charted is what draws the figure of a section from its table.
-func charted(name string, chart func(frame.Frame) (*plots.Figure, error)) illustrator {
+// drawChart returns an illustrator that draws a chart of the section's table.
+func drawChart(name string, chart func(frame.Frame) (*plots.Figure, error)) illustrator {
 	return func(_ context.Context, r *Report, e *fencekit.Experiment, f frame.Frame) error {
 		figure, err := chart(f)
 		if err != nil {
@@ -46,8 +46,8 @@ func charted(name string, chart func(frame.Frame) (*plots.Figure, error)) illust
 	}
 }
 
-// answered is like charted, with the answer of a screen as the title.
-func answered(name string, screen screens.Screen, chart func(frame.Frame) (*plots.Figure, error)) illustrator {
+// drawWithAnswer is like drawChart, with the answer of a screen as the title.
+func drawWithAnswer(name string, screen screens.Screen, chart func(frame.Frame) (*plots.Figure, error)) illustrator {
 	return func(_ context.Context, r *Report, e *fencekit.Experiment, f frame.Frame) error {
 		figure, err := chart(f)
 		if err != nil {
@@ -58,19 +58,19 @@ func answered(name string, screen screens.Screen, chart func(frame.Frame) (*plot
 	}
 }
 
-// shows is what draws the run that shows a phenomenon best.
-func shows(name, title string, p fencekit.Phenomenon) illustrator {
+// drawPhenomenon returns an illustrator that draws the run which shows a phenomenon best.
+func drawPhenomenon(name, title string, p fencekit.Phenomenon) illustrator {
 	return func(ctx context.Context, r *Report, _ *fencekit.Experiment, _ frame.Frame) error {
 		found, err := r.pickRun(ctx, p)
 		if err != nil {
-			return r.unseen(err)
+			return r.ignoreNotSeen(err)
 		}
-		return r.window(name, title, found, p.Posture())
+		return r.addLanes(name, title, found, p.Posture())
 	}
 }
 
-// drawn draws one after another.
-func drawn(each ...illustrator) illustrator {
+// drawAll returns an illustrator that calls several others in order.
+func drawAll(each ...illustrator) illustrator {
 	return func(ctx context.Context, r *Report, e *fencekit.Experiment, f frame.Frame) error {
 		for _, draw := range each {
 			if err := draw(ctx, r, e, f); err != nil {
@@ -81,8 +81,8 @@ func drawn(each ...illustrator) illustrator {
 	}
 }
 
-// drawnPauses draws how long the pauses are that were recorded on one machine.
-func drawnPauses(_ context.Context, r *Report, e *fencekit.Experiment, _ frame.Frame) error {
+// drawPauses draws the lengths of the pauses that were recorded on one machine.
+func drawPauses(_ context.Context, r *Report, e *fencekit.Experiment, _ frame.Frame) error {
 	f, err := frame.ReadCSV(bytes.NewReader(data.Pauses))
 	if err != nil {
 		return err
@@ -97,23 +97,23 @@ func drawnPauses(_ context.Context, r *Report, e *fencekit.Experiment, _ frame.F
 	return r.illustrate("pauses-measured", figure, views.OriginOf(e, frame.Frame{}))
 }
 
-// drawnDrift draws which clock errors a margin absorbs.
-func drawnDrift(ctx context.Context, r *Report, e *fencekit.Experiment, f frame.Frame) error {
+// drawDrift draws which clock errors a margin absorbs.
+func drawDrift(ctx context.Context, r *Report, e *fencekit.Experiment, f frame.Frame) error {
 	chart := plots.Drift{Lease: e.Params.Lease, Step: e.Params.Step}
-	return answered("drift", screens.Drift, chart.Figure)(ctx, r, e, f)
+	return drawWithAnswer("drift", screens.Drift, chart.Figure)(ctx, r, e, f)
 }
 
-// drawnTrials draws how the damage is distributed over the trials.
-func drawnTrials(ctx context.Context, r *Report, e *fencekit.Experiment, _ frame.Frame) error {
+// drawTrials draws how the damage is distributed over the trials.
+func drawTrials(ctx context.Context, r *Report, e *fencekit.Experiment, _ frame.Frame) error {
 	f, err := fencekit.Trials(ctx, *e)
 	if err != nil {
 		return err
 	}
-	return charted("trials", views.Distribution("", false))(ctx, r, e, f)
+	return drawChart("trials", views.Distribution("", false))(ctx, r, e, f)
 }
 
-// drawnDial draws what a margin costs and leaves, from more trials than the table has.
-func drawnDial(ctx context.Context, r *Report, e *fencekit.Experiment, _ frame.Frame) error {
+// drawDial draws the aborts and the remaining damage by margin, from more trials than the table has.
+func drawDial(ctx context.Context, r *Report, e *fencekit.Experiment, _ frame.Frame) error {
 	many := *e
 	many.Trials = r.atMost(views.DialTrials)
 	f, err := fencekit.MarginSweep(ctx, many, sweepspec.ShownMargins(e.Params.Lease))
@@ -125,9 +125,9 @@ func drawnDial(ctx context.Context, r *Report, e *fencekit.Experiment, _ frame.F
 	}
 	swept := r.experiment()
 	swept.Postures = many.Postures
-	chart := charted("margin", plots.Margin{Lease: e.Params.Lease}.Figure)
+	chart := drawChart("margin", plots.Margin{Lease: e.Params.Lease}.Figure)
 	if err := chart(ctx, r, &swept, r.intro.sweep.Frame); err != nil {
 		return err
 	}
-	return charted("pareto", views.Pareto)(ctx, r, &many, f)
+	return drawChart("pareto", views.Pareto)(ctx, r, &many, f)
 }

@@ -19,28 +19,28 @@ import (
 // figureFolder is where a report has its pictures.
 const figureFolder = "figures/"
 
-// Save writes every table in three forms, every figure in two with its text, the two pages and what made everything.
-// Then it moves them all to their place.
+// Save writes every table in three formats, every figure in two with its text, the two pages, and the origins of all of
+// them. It then commits the folder.
 func (r *Report) Save(ctx context.Context, folder *outfile.Folder) error {
 	page := *r.Page
 	page.Folder = figureFolder
 	for i, made := range r.origins {
-		r.origins[i].Origin = made.By(page.Command, r.opt.Inputs)
+		r.origins[i].Origin = made.WithCommand(page.Command, r.opt.Inputs)
 	}
 	files := map[string]func() ([]byte, error){
-		"report.md": written(&page, "md"), "index.html": func() ([]byte, error) { return r.index(ctx, &page) },
-		"report" + views.Beside: func() ([]byte, error) {
+		"report.md": renderAs(&page, "md"), "index.html": func() ([]byte, error) { return r.index(ctx, &page) },
+		"report" + views.MetaSuffix: func() ([]byte, error) {
 			b, err := jsonio.MarshalIndent(r.origins, "", "  ")
 			return []byte(filename.RecordedIn(string(b)) + "\n"), err
 		},
 	}
 	for _, t := range r.tables {
 		t.shown.Command = page.Command
-		files[t.name+".md"] = written(document.Of(&t.shown), "md")
+		files[t.name+".md"] = renderAs(document.Of(&t.shown), "md")
 		for _, format := range []string{"csv", "json"} {
 			files[t.name+"."+format] = func() ([]byte, error) { return t.rows.Bytes(format) }
-			files[t.name+"."+format+views.Beside] = func() ([]byte, error) {
-				return t.from.By(page.Command, r.opt.Inputs).File(t.rows.Schema())
+			files[t.name+"."+format+views.MetaSuffix] = func() ([]byte, error) {
+				return t.from.WithCommand(page.Command, r.opt.Inputs).File(t.rows.Schema())
 			}
 		}
 	}
@@ -91,7 +91,7 @@ func inParallel(ctx context.Context, n int, do func(i int) error) error {
 	return cmp.Or(errs...)
 }
 
-func written(d *document.Document, format string) func() ([]byte, error) {
+func renderAs(d *document.Document, format string) func() ([]byte, error) {
 	return func() ([]byte, error) {
 		var b bytes.Buffer
 		err := d.Write(&b, format, document.Screen{})

@@ -133,7 +133,7 @@ func (r *Report) cards() (cards []card, err error) {
 		if err != nil {
 			return nil, err
 		}
-		bare := r.intro.alone(source)
+		bare := r.intro.outcomeAlone(source)
 		cards = append(cards, card{source.Fault().Title, sketch, bare.destroyed, bare.late, r.faultText(source)})
 	}
 	return cards, nil
@@ -186,7 +186,8 @@ func (r *Report) folds(whole *document.Document) ([]fold, error) {
 	return folds, errors.Join(errs...)
 }
 
-// method says how the numbers and pictures of the introduction were made, and how to make them again.
+// method returns the parts that explain how the numbers and pictures of the introduction were made, and how to
+// reproduce them.
 func (r *Report) method() []document.Part {
 	in, e := &r.intro, r.experiment()
 	text := "A seed fixes every pause, clock step and delay of a trial, and each protection replays that trial. " +

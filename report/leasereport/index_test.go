@@ -25,7 +25,7 @@ func introduced(t *testing.T, change func(p *lease.Params)) *Report {
 	r.base.End = lease.EndFinish // as Run sets it
 	change(&r.base)
 	for _, step := range []func() error{
-		func() error { return r.summary(t.Context()) },
+		func() error { return r.addSummary(t.Context()) },
 		func() error { return r.sweepMargins(t.Context()) },
 		func() error { return r.introduce(t.Context()) },
 	} {

@@ -53,12 +53,12 @@ func (r *Report) sweepMargins(ctx context.Context) error {
 	return err
 }
 
-// introduce runs what the introduction needs besides the margins, which the figure of margins has swept already.
+// introduce runs the experiments of the introduction, except the sweep of margins, which drawDial has run.
 func (r *Report) introduce(ctx context.Context) error {
 	in := &r.intro
 	var errs []error
 	compare := func(e fencekit.Experiment) *views.View {
-		f, err := fencekit.Compare(ctx, orFromStart(e))
+		f, err := fencekit.Compare(ctx, dropImpossibleWarmUp(e))
 		errs = append(errs, err)
 		if err != nil {
 			return nil

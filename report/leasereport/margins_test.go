@@ -14,7 +14,7 @@ func TestTheCostOfTheLastCorruption(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return costs(views.Of(f))
+		return describeCosts(views.Of(f))
 	}
 	for _, c := range []struct {
 		aborted, destroyed []int64
@@ -40,7 +40,7 @@ func TestNoSentenceSaysNoneOfNone(t *testing.T) {
 	for row, want := range []string{"the store applied no unlocked write.",
 		"the store applied 1 unlocked write, and none of them destroyed newer work.",
 		"the store applied 7 unlocked writes, and 2 of them destroyed newer work."} {
-		if got := appliedAndDestroyed(views.Of(f), row); got != want {
+		if got := describeDamage(views.Of(f), row); got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
 	}

@@ -15,23 +15,23 @@ import (
 // This file has the paragraphs above the report's tables; margins.go has those about margins. Counts are told in the
 // past tense, in which a verb suits any number.
 
-// amount returns "no write", "1 write" or "1,036 writes".
-func amount(n float64, noun string) string {
+// formatCount returns "no write", "1 write" or "1,036 writes".
+func formatCount(n float64, noun string) string {
 	if n == 0 {
 		return "no " + noun
 	}
 	return frame.Counted(int64(n), noun)
 }
 
-// writes returns a cell as a number of writes.
-func writes(v *views.View, column string, row int) string {
-	return amount(v.Number(column, row), "write")
+// formatWrites returns a cell as a number of writes.
+func formatWrites(v *views.View, column string, row int) string {
+	return formatCount(v.Number(column, row), "write")
 }
 
-// appliedAndDestroyed says how many unlocked writes the store applied in a row, and how many destroyed newer work.
-func appliedAndDestroyed(v *views.View, row int) string {
+// describeDamage says how many unlocked writes the store applied in a row, and how many destroyed newer work.
+func describeDamage(v *views.View, row int) string {
 	applied := v.Number("unlocked_applied", row)
-	text := "the store applied " + amount(applied, "unlocked write")
+	text := "the store applied " + formatCount(applied, "unlocked write")
 	if applied == 0 {
 		return text + "."
 	}
@@ -47,22 +47,23 @@ func marginOf(v *views.View, row int) string {
 	return timetext.Exact(time.Duration(ms * 1e6))
 }
 
-func saysCompare(v *views.View) string {
+func describeCompare(v *views.View) string {
 	u, c, f := v.Find("posture", "unprotected"), v.Find("posture", "check"), v.Find("posture", "fencing")
 	return textutil.Paragraph(
 		"A posture is a way to protect the store. All three postures faced the same faults.",
 		"An unlocked write is one that arrives after its lease has ended.",
-		"With no protection, "+appliedAndDestroyed(v, u),
-		"With an expiry check, "+appliedAndDestroyed(v, c),
-		fmt.Sprintf("The check aborted %s, which is %s %% of all.", writes(v, "aborted", c), v.Plain("abort_pct", c)),
-		"With fencing, "+appliedAndDestroyed(v, f),
+		"With no protection, "+describeDamage(v, u),
+		"With an expiry check, "+describeDamage(v, c),
+		fmt.Sprintf("The check aborted %s, which is %s %% of all.", formatWrites(v, "aborted", c),
+			v.Plain("abort_pct", c)),
+		"With fencing, "+describeDamage(v, f),
 		fmt.Sprintf("The fence refused %s. It keeps writes in order, but does not know when a lease ends.",
-			writes(v, "refused", f)))
+			formatWrites(v, "refused", f)))
 }
 
-func saysPostures(v *views.View) string {
+func describePostures(v *views.View) string {
 	without := func(column string) string {
-		rows := sliceutil.Where(v.Having(), func(i int) bool { return v.Number(column, i) == 0 })
+		rows := sliceutil.Where(v.RowsWhere(), func(i int) bool { return v.Number(column, i) == 0 })
 		names := sliceutil.Map(rows, func(i int) string { return strconv.Quote(v.Plain("posture", i)) })
 		switch len(names) {
 		case 0:
@@ -79,12 +80,12 @@ func saysPostures(v *views.View) string {
 		without("work_destroyed")+" protected all newer work.",
 		without("unlocked_applied")+" stopped every unlocked write.",
 		fmt.Sprintf("With both a check and fencing, clients aborted %s %% of the writes, and the store applied %s.",
-			v.Plain("abort_pct", both), amount(v.Number("unlocked_applied", both), "unlocked write")),
-		"Strict fencing refused "+writes(v, "refused", strict)+".", refusedLive(v, strict))
+			v.Plain("abort_pct", both), formatCount(v.Number("unlocked_applied", both), "unlocked write")),
+		"Strict fencing refused "+formatWrites(v, "refused", strict)+".", describeRefusals(v, strict))
 }
 
-// refusedLive says how many of a row's refused writes were good ones. It is empty if none was refused.
-func refusedLive(v *views.View, row int) string {
+// describeRefusals says how many of a row's refused writes were good ones. It is empty if none was refused.
+func describeRefusals(v *views.View, row int) string {
 	if v.Number("refused", row) == 0 {
 		return ""
 	}
@@ -94,7 +95,7 @@ func refusedLive(v *views.View, row int) string {
 	return "Of these, " + v.Count("refused_live", row) + " still had a valid lease."
 }
 
-func saysSources(v *views.View) string {
+func describeSources(v *views.View) string {
 	row := func(source string) int { return v.Find("sources", source, "posture", "unprotected") }
 	check := v.Find("sources", "pauses", "posture", "check")
 	var harmless []string
@@ -109,34 +110,34 @@ func saysSources(v *views.View) string {
 		others = "There was no unlocked write in the trials " + textutil.Join(harmless, "or") + "."
 	}
 	return textutil.Paragraph("We tested each kind of fault separately, starting with no protection.",
-		"With pauses alone, "+appliedAndDestroyed(v, row("pauses")),
-		"With network delay alone, "+appliedAndDestroyed(v, row("delay")), others,
+		"With pauses alone, "+describeDamage(v, row("pauses")),
+		"With network delay alone, "+describeDamage(v, row("delay")), others,
 		fmt.Sprintf("With pauses alone, an expiry check aborted %s %% of the writes and let %s through.",
-			v.Plain("abort_pct", check), amount(v.Number("unlocked_applied", check), "unlocked write")))
+			v.Plain("abort_pct", check), formatCount(v.Number("unlocked_applied", check), "unlocked write")))
 }
 
-// saysLeases says what one margin costs at the shortest and at the longest lease.
-func saysLeases(v *views.View) string {
+// describeLeases says what one margin costs at the shortest and at the longest lease.
+func describeLeases(v *views.View) string {
 	row := func(lease, margin int) int { return v.Find("lease_ms", lease, "margin_ms", margin) }
 	none, wide := v.Number("work_destroyed", row(10_000, 0)), v.Number("work_destroyed", row(10_000, 2000))
 	damage := "With the lease of 10 s, no write destroyed newer work in these trials, even without a margin."
 	if none+wide > 0 {
 		damage = fmt.Sprintf("With the lease of 10 s, %s destroyed newer work without a margin, and %s did with a "+
-			"margin of 2 s.", amount(none, "write"), views.Some(wide))
+			"margin of 2 s.", formatCount(none, "write"), views.FormatCount(wide))
 	}
 	return textutil.Paragraph("The larger a margin is relative to the lease, the more writes it aborts.",
 		fmt.Sprintf("With a 2 s lease, a 1 s margin aborted %s %% of the writes. With a 10 s lease, it aborted %s %%.",
 			v.Plain("abort_pct", row(2000, 1000)), v.Plain("abort_pct", row(10_000, 1000))), damage)
 }
 
-func saysFailover(v *views.View) string {
+func describeFailover(v *views.View) string {
 	effects := func(kind, posture string) string {
 		row := v.Find("failover", kind, "posture", posture)
 		if v.Number("newer_overwritten", row)+v.Number("refused_live", row) == 0 {
 			return "protected all newer work, and refused only writes whose lease had expired."
 		}
 		return fmt.Sprintf("let %s overwrite newer work. It also refused %s whose lease still had time left.",
-			writes(v, "newer_overwritten", row), writes(v, "refused_live", row))
+			formatWrites(v, "newer_overwritten", row), formatWrites(v, "refused_live", row))
 	}
 	return textutil.Paragraph("In a lossy failover, the lock service forgets its latest tokens, and grants them again.",
 		"Fencing then "+effects("lossy", "fencing"), "Strict fencing "+effects("lossy", "strict"),
@@ -146,29 +147,29 @@ func saysFailover(v *views.View) string {
 		`Read the column "newer work overwritten" instead.`)
 }
 
-func saysStrict(v *views.View) string {
+func describeStrict(v *views.View) string {
 	f, s := v.Find("failover", "none", "posture", "fencing"), v.Find("failover", "none", "posture", "strict")
 	return textutil.Paragraph("Strict fencing accepts each token only once, so it refuses a client's second write.",
 		fmt.Sprintf("With two writes per lease and no failover, it refused %s of %s writes.", v.Count("refused", s),
 			v.Plain("sent", s)),
-		refusedLive(v, s), "Plain fencing refused "+writes(v, "refused", f)+".")
+		describeRefusals(v, s), "Plain fencing refused "+formatWrites(v, "refused", f)+".")
 }
 
-func saysControl(v *views.View) string {
+func describeControl(v *views.View) string {
 	verdict := "Every posture got the same grants and tokens at the same times."
 	if differ := v.Sum("seeds_differing") + v.Sum("schedules_differing"); differ > 0 {
-		verdict = "The postures did not face the same races: there were " + amount(differ, "difference") + "."
+		verdict = "The postures did not face the same races: there were " + formatCount(differ, "difference") + "."
 	}
 	return textutil.Paragraph(
 		fmt.Sprintf("To check that the comparison is fair, we reran %s trials with each posture.",
 			v.Plain("trials", 0)), verdict,
 		fmt.Sprintf("The trials had %s in which two clients believed that they held the lock.",
-			amount(v.Number("both_held", 0), "race")))
+			formatCount(v.Number("both_held", 0), "race")))
 }
 
-func saysScopes(v *views.View) string {
+func describeScopes(v *views.View) string {
 	lost := func(fence, posture string) string {
-		return amount(v.Number("lost_updates", v.Find("fence", fence, "posture", posture)), "update")
+		return formatCount(v.Number("lost_updates", v.Find("fence", fence, "posture", posture)), "update")
 	}
 	return textutil.Paragraph("Here each client reads the value when it gets the lock, and later writes it back.",
 		fmt.Sprintf("The store lost %s with no protection, and %s with an expiry check.",

@@ -20,7 +20,7 @@ import (
 	"fence/report/views"
 )
 
-// Options say how a report is made.
+// Options configures [Run].
 type Options struct {
 	claims.Options        // Seed and Workers apply to every table; Progress counts the parts of the report
 	Command        string // that makes the report again
@@ -32,7 +32,7 @@ type Options struct {
 	OnHorizon func(fencekit.HorizonCheck)
 }
 
-// Report is a report, or as much of it as has been made.
+// Report is the result of [Run]. After an error it has only the complete sections.
 type Report struct {
 	Page, Brief *document.Document // the whole report, and its summary
 	Screen      *document.Brief    // the comparison of postures, for a terminal
@@ -43,11 +43,11 @@ type Report struct {
 	custom  bool                   // the parameters are not the published ones
 	views   map[string]*views.View // of the tables so far, by name
 	tables  []table
-	origins []madeOrigin
+	origins []namedOrigin
 	intro   intro
 }
 
-// table is a table of the report, for programs and for people, and the name of its files.
+// table is a table of the report, as data and as text, with the name of its files.
 type table struct {
 	name  string
 	from  views.Origin
@@ -55,8 +55,8 @@ type table struct {
 	shown document.Table
 }
 
-// madeOrigin says what a table or a figure was made with.
-type madeOrigin struct {
+// namedOrigin is the origin of a table or a figure, with its name.
+type namedOrigin struct {
 	Table  string `json:"table,omitempty"`
 	Figure string `json:"figure,omitempty"`
 	views.Origin
@@ -91,7 +91,7 @@ func Run(ctx context.Context, p lease.Params, opt Options) (*Report, error) {
 	if p.End == lease.EndAuto {
 		r.base.End = lease.EndFinish
 	}
-	parts := []func(context.Context) error{r.summary, r.race}
+	parts := []func(context.Context) error{r.addSummary, r.addRace}
 	for _, s := range r.sections() {
 		if !r.custom || s.name != "published" {
 			parts = append(parts, func(ctx context.Context) error { return r.section(ctx, &s) })
@@ -119,16 +119,16 @@ func (r *Report) newExperiment() fencekit.Experiment {
 	return e
 }
 
-// orFromStart counts a variant of the report's experiment from its start, with a caveat, if no warm-up is long enough.
-// The user has not asked for that variant, so it must not stop the report.
-func orFromStart(e fencekit.Experiment) fencekit.Experiment {
+// dropImpossibleWarmUp counts a variant of the report's experiment from its start, with a caveat, if no warm-up is long
+// enough. The user has not asked for that variant, so it must not stop the report.
+func dropImpossibleWarmUp(e fencekit.Experiment) fencekit.Experiment {
 	if p := &e.Params; p.WarmUp == lease.AutoWarmUp && p.ChosenWarmUp() < p.NeededWarmUp() {
 		p.WarmUp = 0
 	}
 	return e
 }
 
-// Tables says how many tables are made, and how many the report on the published parameters has.
+// Tables returns the number of finished tables, and the number in the report on the published parameters.
 func (r *Report) Tables() (done, all int) { return len(r.tables), len(r.sections()) + 1 }
 
 func (r *Report) atMost(trials int) int { return min(trials, cmp.Or(r.opt.Trials, trials)) }
@@ -136,7 +136,7 @@ func (r *Report) atMost(trials int) int { return min(trials, cmp.Or(r.opt.Trials
 func (r *Report) section(ctx context.Context, s *section) error {
 	e := s.experiment()
 	e.Seed, e.Workers, e.Progress, e.Trials = r.opt.Seed, r.opt.Workers, r.opt.Progress, r.atMost(e.Trials)
-	f, err := s.run(ctx, orFromStart(e))
+	f, err := s.run(ctx, dropImpossibleWarmUp(e))
 	if err != nil {
 		return err
 	}
@@ -160,7 +160,7 @@ func withCaption(t *document.Table, f frame.Frame) *document.Table {
 
 // add adds a section with its table, whose data are f.
 func (r *Report) add(name, title, says string, from views.Origin, f frame.Frame, t *document.Table) {
-	r.origins = append(r.origins, madeOrigin{Table: name, Origin: from})
+	r.origins = append(r.origins, namedOrigin{Table: name, Origin: from})
 	from.Caveats = evidence.Facts(evidence.CaveatsOfShown(f, f.Columns()))
 	if r.tables = append(r.tables, table{name, from, f, *t}); len(r.tables) > 1 {
 		t.Legend = "" // the first table of the page has said it

@@ -20,30 +20,31 @@ import (
 
 // The runs that the report draws, each picked from the seeds that it looks at.
 
-// within is how many seeds the report looks at for a run that shows something.
-const within = 1000
+// searchedSeeds is the number of seeds that the report searches for an example run.
+const searchedSeeds = 1000
 
 // pickRun looks for the run that shows a phenomenon best. The rarest shows in one seed of thirteen.
 func (r *Report) pickRun(ctx context.Context, p fencekit.Phenomenon) (*fencekit.Picked, error) {
 	e := r.newExperiment()
-	e.Seed, e.Workers, e.Trials = r.opt.Seed, r.opt.Workers, within
+	e.Seed, e.Workers, e.Trials = r.opt.Seed, r.opt.Workers, searchedSeeds
 	found, err := fencekit.Pick(ctx, e, p)
 	return &found, err
 }
 
-// unseen passes over what no run shows with parameters of the reader's. The published ones show everything.
-func (r *Report) unseen(err error) error {
+// ignoreNotSeen returns nil if err says that no run shows a phenomenon, and the parameters are the user's. With the
+// published ones, every phenomenon occurs.
+func (r *Report) ignoreNotSeen(err error) error {
 	if _, none := errors.AsType[*fencekit.NotSeen](err); none && r.custom {
 		return nil
 	}
 	return err
 }
 
-// race tells one race twice, without protection and with a fence, and draws it.
-func (r *Report) race(ctx context.Context) error {
+// addRace adds a section that describes and draws one race twice, without protection and with a fence.
+func (r *Report) addRace(ctx context.Context) error {
 	found, err := r.pickRun(ctx, fencekit.Destroyed)
 	if err != nil {
-		return r.unseen(err)
+		return r.ignoreNotSeen(err)
 	}
 	s := lease.Draw(&found.Params, found.Seed)
 	r.Page.Add(document.Section("One race, twice"), document.Paragraph(fmt.Sprintf(
@@ -52,14 +53,14 @@ func (r *Report) race(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := r.figure("race", one, found, lease.Unprotected, lease.Fencing); err != nil {
+	if err := r.addRunFigure("race", one, found, lease.Unprotected, lease.Fencing); err != nil {
 		return err
 	}
-	return r.tell(s, found)
+	return r.addStories(s, found)
 }
 
-// tell writes the race as lanes in text, and in words.
-func (r *Report) tell(s *lease.Schedule, found *fencekit.Picked) error {
+// addStories adds the race as lanes in text, and in words.
+func (r *Report) addStories(s *lease.Schedule, found *fencekit.Picked) error {
 	for _, p := range []lease.Posture{lease.Unprotected, lease.Fencing} {
 		log, err := lease.Log(s, p)
 		if err != nil {
@@ -76,32 +77,34 @@ func (r *Report) tell(s *lease.Schedule, found *fencekit.Picked) error {
 	return nil
 }
 
-// aborted is a check that stops a write after a pause.
-type aborted struct {
+// abortedWrite is a check that stops a write after a pause.
+type abortedWrite struct {
 	fencekit.Picked
 	events int // in the window: the fewer the better
 }
 
-// drawnAbort draws a check that stops a write: among some seeds the one with least else to see about it.
-func drawnAbort(ctx context.Context, r *Report, _ *fencekit.Experiment, _ frame.Frame) error {
-	var best *aborted
-	for seed := r.opt.Seed; seed < r.opt.Seed+within/10 && ctx.Err() == nil; seed++ {
+// drawAbort draws a check that aborts a write. Of several seeds it takes the one with the fewest events around the
+// check.
+func drawAbort(ctx context.Context, r *Report, _ *fencekit.Experiment, _ frame.Frame) error {
+	var best *abortedWrite
+	for seed := r.opt.Seed; seed < r.opt.Seed+searchedSeeds/10 && ctx.Err() == nil; seed++ {
 		log, err := lease.Log(lease.Draw(&r.base, seed), lease.Check)
 		if err != nil {
 			return err
 		}
-		if a := abortIn(log, &r.base); a != nil && (best == nil || a.events < best.events) {
+		if a := findAbort(log, &r.base); a != nil && (best == nil || a.events < best.events) {
 			a.Seed, a.Params, best = seed, r.base, a
 		}
 	}
 	if err := ctx.Err(); err != nil || best == nil {
 		return err
 	}
-	return r.window("check-aborts", "A check that aborts", &best.Picked, lease.Check)
+	return r.addLanes("check-aborts", "A check that aborts", &best.Picked, lease.Check)
 }
 
-// abortIn finds the check of a run that stops a write after a pause, with least else in the window about it.
-func abortIn(log *trace.Log, p *lease.Params) (best *aborted) {
+// findAbort returns the check of a run that stops a write after a pause, with the fewest events in the window around
+// it.
+func findAbort(log *trace.Log, p *lease.Params) (best *abortedWrite) {
 	story, warmUp := trace.ReadStory(log), p.ChosenWarmUp()
 	for _, c := range story.Checks {
 		if !c.Aborted || !c.Told {
@@ -112,7 +115,7 @@ func abortIn(log *trace.Log, p *lease.Params) (best *aborted) {
 			if pause.Actor != c.Actor || pause.To > c.At || pause.From < earliest || pause.For < p.Lease/4 {
 				continue
 			}
-			a := new(aborted)
+			a := new(abortedWrite)
 			end := max(p.Horizon, log.Events[len(log.Events)-1].At) // a run that finishes its holds is longer
 			a.From, a.To = max(0, pause.From-p.Lease).Truncate(time.Second), min(c.At+p.Lease, end)
 			a.events = sliceutil.Count(log.Events, func(e trace.Event) bool { return a.From <= e.At && e.At <= a.To })
@@ -130,8 +133,8 @@ func abortIn(log *trace.Log, p *lease.Params) (best *aborted) {
 	return best
 }
 
-// window puts the lanes of a run that was found on the page.
-func (r *Report) window(name, title string, found *fencekit.Picked, p lease.Posture) error {
+// addLanes adds the lanes of a picked run to the page.
+func (r *Report) addLanes(name, title string, found *fencekit.Picked, p lease.Posture) error {
 	log, err := lease.Log(lease.Draw(&found.Params, found.Seed), p)
 	if err != nil {
 		return err
@@ -146,5 +149,5 @@ func (r *Report) window(name, title string, found *fencekit.Picked, p lease.Post
 		return err
 	}
 	f.Title = title
-	return r.figure(name, f, found, p)
+	return r.addRunFigure(name, f, found, p)
 }

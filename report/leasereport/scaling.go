@@ -10,8 +10,8 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// unscaled holds the margins and leases that sections try for the default lease, by section and parameter.
-var unscaled = map[string]map[string][]time.Duration{
+// defaultValues holds the margins and leases that sections try for the default lease, by section and parameter.
+var defaultValues = map[string]map[string][]time.Duration{
 	"pauses": {"margin": milliseconds(500, 2000)},
 	"steps":  {"margin": milliseconds(0, 100, 500)},
 	"lease-margin": {"lease": milliseconds(2000, 3000, 5000, 10_000),
@@ -29,7 +29,7 @@ func union(values []time.Duration, more ...time.Duration) []time.Duration {
 
 // pageValues returns the values of a parameter that the page shows for a section. Its margins are round.
 func pageValues(section, parameter string, length time.Duration) []time.Duration {
-	values := sweepspec.ScaledMargins(unscaled[section][parameter], length)
+	values := sweepspec.ScaledMargins(defaultValues[section][parameter], length)
 	if parameter != "margin" {
 		return values
 	}

@@ -29,7 +29,7 @@ type scoreCell struct {
 func (r *Report) scoreboard() scoreboard {
 	in := &r.intro
 	checked := in.atMargin(in.nearest(r.base.Margin))
-	outcomes := []outcome{under(in.sweep, lease.Unprotected), checked, under(in.sweep, lease.Fencing)}
+	outcomes := []outcome{outcomeUnder(in.sweep, lease.Unprotected), checked, outcomeUnder(in.sweep, lease.Fencing)}
 	s := scoreboard{Columns: []string{in.harm().column, "Writes stopped", "Unlocked writes applied"}, Rows: []scoreRow{
 		{Name: "No protection", Meaning: "The store takes every write."},
 		{Name: "Expiry check", Meaning: "The client aborts if its time is up."},

@@ -20,7 +20,7 @@ import (
 	"fence/report/views"
 )
 
-// isCustom says whether any parameter is not the published one.
+// isCustom reports whether any parameter differs from the published one.
 func isCustom(p *lease.Params) bool {
 	published, own := lease.Default(), *p
 	own.Work = p.Work.Of(p.Lease) // a parameter file of version 0.10.0 has the same work as a share
@@ -28,8 +28,8 @@ func isCustom(p *lease.Params) bool {
 	return slices.ContainsFunc(fencekit.Parameters(), differs)
 }
 
-// summary opens the report: what it comes to, and what was assumed.
-func (r *Report) summary(ctx context.Context) error {
+// addSummary adds the first section, with the main results and the assumptions.
+func (r *Report) addSummary(ctx context.Context) error {
 	e := r.experiment() // so that the counts are those at the top of the page
 	f, err := fencekit.Compare(ctx, e)
 	if err != nil {
@@ -55,10 +55,10 @@ func (r *Report) summary(ctx context.Context) error {
 	}
 	r.Screen = screens.Of(screens.Compare, f, screens.Setup{Params: &e.Params})
 	says := fmt.Sprintf("%s This rests on %s. %s %s%s", screens.Opening(r.Screen), frame.Counted(e.Trials, "trial"),
-		strings.Join(rates, " "), otherDamage(v), r.assumes())
+		strings.Join(rates, " "), otherDamage(v), r.describeAssumptions())
 	r.Page.Add(document.Section("Summary"), document.Paragraph(says), r.assumptions())
 	r.Brief = document.Of(document.Paragraph(says), views.Damage(f))
-	r.Screen.Body = append(r.Screen.Body, document.Sentences(r.assumes()))
+	r.Screen.Body = append(r.Screen.Body, document.Sentences(r.describeAssumptions()))
 	return nil
 }
 
@@ -109,25 +109,27 @@ func (r *Report) assumptions() *document.Table {
 	return s
 }
 
-// assumes names the assumptions that decide most.
-func (r *Report) assumes() string {
+// describeAssumptions returns the sentences on the assumptions that matter most.
+func (r *Report) describeAssumptions() string {
 	p := &r.base
 	pauses := fmt.Sprintf("the client pauses in %s %% of its attempts. A pause lasts %s",
 		views.Short(math.Round(1000*p.PauseP)/10),
-		extent(p.Pause))
+		describeRange(p.Pause))
 	if p.PauseRate > 0 {
 		pauses = fmt.Sprintf("a client is paused %s times per second of running time, for %s", views.Short(p.PauseRate),
-			extent(p.Pause))
+			describeRange(p.Pause))
 	}
 	if p.Sources&lease.Pauses == 0 {
 		pauses = "nothing is paused"
 	}
 	return fmt.Sprintf("These figures assume that %s. The work takes %s, and no lease is renewed. If your system "+
-		"renews its leases, or you have recorded its pauses, run \"fence advise\".", pauses, extent(p.Work.Of(p.Lease)))
+		"renews its leases, or you have recorded its pauses, run \"fence advise\".", pauses,
+		describeRange(p.Work.Of(p.Lease)))
 }
 
-// extent says how long something takes: from the shortest to the longest where both are bounded.
-func extent(d dist.Dist) string {
+// describeRange returns the shortest and the longest value of a distribution as text, or its definition if it is
+// unbounded.
+func describeRange(d dist.Dist) string {
 	if d.Max() > lease.Longest {
 		return d.String()
 	}

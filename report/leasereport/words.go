@@ -41,7 +41,9 @@ func outcomeOf(v *views.View, row int) outcome {
 	}
 }
 
-func under(v *views.View, p lease.Posture) outcome { return outcomeOf(v, v.Find("posture", p.Name)) }
+func outcomeUnder(v *views.View, p lease.Posture) outcome {
+	return outcomeOf(v, v.Find("posture", p.Name))
+}
 
 // atMargin returns the outcome of the check at one of the slider's margins. Those are the first rows of the sweep.
 func (in *intro) atMargin(i int) outcome { return outcomeOf(in.sweep, i) }
@@ -65,11 +67,11 @@ func (h harmWords) clause(n int64) template.HTML {
 	if n == 0 {
 		return sentence("no write %ss newer work", h.verb)
 	}
-	return sentence("%s %s newer work", counted(n, "write"), plural(n, h.verb+"s", h.verb))
+	return sentence("%s %s newer work", formatBoldCount(n, "write"), plural(n, h.verb+"s", h.verb))
 }
 
-// counted returns a count in bold with its noun.
-func counted(n int64, noun string) template.HTML {
+// formatBoldCount returns a count in bold with its noun.
+func formatBoldCount(n int64, noun string) template.HTML {
 	return sentence("%s %s", n, plural(n, noun, noun+"s"))
 }
 
@@ -119,7 +121,7 @@ func sliderValue(d time.Duration, all []time.Duration) string {
 
 // answer answers the question in the page's title.
 func (r *Report) answer() string {
-	bare, fenced := under(r.intro.sweep, lease.Unprotected), under(r.intro.sweep, lease.Fencing)
+	bare, fenced := outcomeUnder(r.intro.sweep, lease.Unprotected), outcomeUnder(r.intro.sweep, lease.Fencing)
 	switch {
 	case bare.attempts == 0:
 		return "These trials cannot tell: they end before any client writes."
@@ -148,12 +150,12 @@ func (r *Report) tradeOff(i int) template.HTML {
 		left += sentence(" (95\u00a0%% upper limit: %v)", limit)
 	}
 	if i == 0 {
-		return sentence("Without a margin the check aborts %s, and %s.", counted(this.aborted, "write"), left)
+		return sentence("Without a margin the check aborts %s, and %s.", formatBoldCount(this.aborted, "write"), left)
 	}
 	saved := none.harmful - this.harmful
 	if r.base.EarlyRelease || saved < 0 { // the runs differ, or a stopped write has exposed another
 		return sentence("With this margin the check aborts %s of %s, and %s. Without a margin, %s.",
-			this.aborted, counted(this.attempts, "write"), left, in.harm().clause(none.harmful))
+			this.aborted, formatBoldCount(this.attempts, "write"), left, in.harm().clause(none.harmful))
 	}
 	good := this.aborted - none.aborted - (none.late - this.late)
 	gain, cost := template.HTML("as without a margin"), template.HTML("no good write")
@@ -161,7 +163,7 @@ func (r *Report) tradeOff(i int) template.HTML {
 		gain = sentence("%s fewer than without a margin", saved)
 	}
 	if good > 0 {
-		cost = counted(good, "good write")
+		cost = formatBoldCount(good, "good write")
 	}
 	return sentence("With this margin %s, %s. The margin aborts %s.", left, gain, cost)
 }
@@ -196,11 +198,12 @@ func (r *Report) marginLimit() template.HTML {
 // fencingInstead says what fencing does to the runs of the slider.
 func (r *Report) fencingInstead() template.HTML {
 	in := &r.intro
-	bare, o := under(in.sweep, lease.Unprotected), under(in.sweep, lease.Fencing)
+	bare, o := outcomeUnder(in.sweep, lease.Unprotected), outcomeUnder(in.sweep, lease.Fencing)
 	if bare.harmful == 0 && o.refused == 0 && o.lost == 0 {
 		return ""
 	}
-	text := sentence("Fencing aborts nothing. In the same trials its store refuses %s", counted(o.refused, "write"))
+	text := sentence("Fencing aborts nothing. In the same trials its store refuses %s",
+		formatBoldCount(o.refused, "write"))
 	if o.refusedGood > 0 {
 		text += sentence(", %s of them under a valid lease", o.refusedGood)
 	} else if o.refused > 0 {
@@ -208,7 +211,7 @@ func (r *Report) fencingInstead() template.HTML {
 	}
 	text += sentence(", and %s.", in.harm().clause(o.harmful))
 	if o.lost > 0 {
-		text += sentence(` But it <a href="#lost-updates">loses %s</a>.`, counted(o.lost, "update"))
+		text += sentence(` But it <a href="#lost-updates">loses %s</a>.`, formatBoldCount(o.lost, "update"))
 	}
 	return text
 }
@@ -217,12 +220,12 @@ func (r *Report) fencingInstead() template.HTML {
 func (r *Report) fencingLimit() template.HTML {
 	const why = "Fencing puts writes in order; it does not know when a lease ends. " +
 		"An unlocked write is applied if no newer holder has written yet. "
-	o := under(r.intro.sweep, lease.Fencing)
+	o := outcomeUnder(r.intro.sweep, lease.Fencing)
 	if o.late == 0 {
 		return why + "No write was unlocked in the trials of the table at the top."
 	}
 	return sentence(why+"In the trials of the table at the top, that happened to %s of %s.", o.lateApplied,
-		counted(o.late, "unlocked write"))
+		formatBoldCount(o.late, "unlocked write"))
 }
 
 // lostUpdates says what fencing does for clients that read, modify and write.
@@ -230,13 +233,13 @@ func (r *Report) lostUpdates() template.HTML {
 	const why = "A client may read a value, change it and write it back. If an unlocked write lands in between, " +
 		"the client overwrites an update that it never saw. The tokens are in order, so the fence allows it. "
 	writes, both := r.intro.rmw[lease.OnWrites], r.intro.rmw[lease.OnReadsAndWrites]
-	fenced, checked := under(writes, lease.Fencing).lost, under(writes, lease.Check).lost
+	fenced, checked := outcomeUnder(writes, lease.Fencing).lost, outcomeUnder(writes, lease.Check).lost
 	if fenced == 0 {
 		return why + "When all clients in these trials work like that, fencing loses no update."
 	}
 	return sentence(why+"When all clients work like that, a fence on writes alone loses %s, and the expiry check %s. "+
-		"A fence that also checks reads loses %s.", counted(fenced, "update"), checked,
-		counted(under(both, lease.Fencing).lost, "update"))
+		"A fence that also checks reads loses %s.", formatBoldCount(fenced, "update"), checked,
+		formatBoldCount(outcomeUnder(both, lease.Fencing).lost, "update"))
 }
 
 // repeatedTokens says what a lossy failover does to fencing.
@@ -247,7 +250,7 @@ func (r *Report) repeatedTokens() template.HTML {
 	var effects []string
 	add := func(n int64, format string) {
 		if n > 0 {
-			effects = append(effects, string(sentence(format, counted(n, "write"))))
+			effects = append(effects, string(sentence(format, formatBoldCount(n, "write"))))
 		}
 	}
 	add(o.sameToken, "lets %s overwrite another client's value with the same token")

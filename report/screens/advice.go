@@ -22,7 +22,7 @@ import (
 func Advice(a *renewal.Advice, command string) *document.Brief {
 	b := adviceWithRisks(a, command, mostBriefRisks)
 	rows := a.Assessment.Rows
-	if b.Scrolls && len(without(rows[len(rows)-1], rows[0])) == 0 { // a risk that the proposal adds must stay
+	if b.Scrolls && len(subtractRisks(rows[len(rows)-1], rows[0])) == 0 { // a risk that the proposal adds must stay
 		if shorter := adviceWithRisks(a, command, mostBriefRisks-1); !shorter.Scrolls {
 			return shorter
 		}
@@ -49,7 +49,7 @@ func adviceWithRisks(a *renewal.Advice, command string, most int) *document.Brie
 	}
 	stated := a.Assessment.Stated
 	listed := sliceutil.Map(mainOptions(a), func(o renewal.Option) renewal.Risks { return risksOf(a, o) })
-	unlisted := without(slices.Concat(a.Assessment.Rows...), slices.Concat(listed...))
+	unlisted := subtractRisks(slices.Concat(a.Assessment.Rows...), slices.Concat(listed...))
 	risks, more := briefRisks(stated, unlisted, most, "details", "the faults that were not counted")
 	opening := slices.Concat(document.Prose(doubts), document.Sentences(proposal),
 		settingLines(a.Proposed, a.Assessment), risks)

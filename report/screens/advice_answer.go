@@ -82,7 +82,7 @@ func leaseNames(a *renewal.Advice) (long, short string) {
 // headline states the first of the clauses that fits one line with the client's name, or else the last.
 func headline(a *renewal.Advice, clauses ...string) string {
 	if risks := a.Assessment; risks.Headline == "" || risks.Corrected {
-		return fitting(sliceutil.Map(clauses, risks.WithClient)...)
+		return firstThatFits(sliceutil.Map(clauses, risks.WithClient)...)
 	}
 	return textutil.Capitalize(clauses[0]) + "." // it follows a headline that names the client
 }

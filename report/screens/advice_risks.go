@@ -44,18 +44,18 @@ func AddMarks(t *document.Table, rows []renewal.Risks) {
 // briefRisks returns the risks that a brief screen states, and the sentence that says what --all adds. It leaves out
 // the unlisted risks, which belong only to rows that its table lacks.
 func briefRisks(stated, unlisted renewal.Risks, most int, more ...string) (document.Prose, string) {
-	risks := without(stated, unlisted)
+	risks := subtractRisks(stated, unlisted)
 	ofTwoLeaders := sliceutil.Count(risks, func(r renewal.Risk) bool { return r.Severity <= renewal.MayOverlap })
 	shown := min(len(risks), max(ofTwoLeaders, most))
 	if hidden := len(stated) - shown; hidden > 0 {
 		more = slices.Insert(more, 0, frame.Counted(hidden, "more risk"))
 	}
 	warning := func(text string) document.Line { return document.Doubt("Warning:", text) }
-	return sliceutil.Map(byRemedy(risks[:shown]), warning), "--all adds " + textutil.Join(more, "and") + "."
+	return sliceutil.Map(groupByRemedy(risks[:shown]), warning), "--all adds " + textutil.Join(more, "and") + "."
 }
 
-// byRemedy returns a text for the risks of each remedy. It omits a remedy that the screen shows as settings.
-func byRemedy(risks renewal.Risks) []string {
+// groupByRemedy returns a text for the risks of each remedy. It omits a remedy that the screen shows as settings.
+func groupByRemedy(risks renewal.Risks) []string {
 	var joined renewal.Risks
 	for _, r := range risks {
 		if r.Proposed {
@@ -71,7 +71,7 @@ func byRemedy(risks renewal.Risks) []string {
 	return joined.Sentences()
 }
 
-func without(all, some renewal.Risks) renewal.Risks {
+func subtractRisks(all, some renewal.Risks) renewal.Risks {
 	return sliceutil.Where(all, func(r renewal.Risk) bool { return !slices.Contains(some.Sentences(), r.String()) })
 }
 

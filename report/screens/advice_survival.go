@@ -27,7 +27,7 @@ var survivalColumns = []struct{ name, group, head string }{
 // survivalCells returns the rows of the table.
 func survivalCells(f frame.Frame) [][]string {
 	v := views.Of(f)
-	rows := sliceutil.Map(v.Having(), func(i int) []string { return []string{v.Plain("option", i)} })
+	rows := sliceutil.Map(v.RowsWhere(), func(i int) []string { return []string{v.Plain("option", i)} })
 	for _, c := range survivalColumns {
 		for i, seconds := range v.Numbers(c.name) {
 			d := time.Duration(math.Round(1000*seconds)) * time.Millisecond
@@ -78,7 +78,7 @@ func SurvivalInFull(p *renewal.Preset, s *renewal.Survival, f frame.Frame, forma
 		t.Head = append(t.Head, strings.Join(strings.Fields(c.group+" "+c.head), " "))
 	}
 	AddMarks(t, s.Assessment.Rows)
-	return aroundTable(p, s, t, format)
+	return buildFullForm(p, s, t, format)
 }
 
 // Promises returns the table of what the settings promise, as data files have it.
@@ -92,11 +92,12 @@ func Promises(s *renewal.Survival) *document.Table {
 func Guarantees(p *renewal.Preset, s *renewal.Survival, format, command string) *document.Document {
 	t := &document.Table{Labels: 2, Fit: true, Command: command, Head: []string{"settings", "what they promise"},
 		Rows: s.Assessment.Promises, Notes: []string{p.Token, "Defaults from " + p.Source}}
-	return aroundTable(p, s, t, format)
+	return buildFullForm(p, s, t, format)
 }
 
-// aroundTable returns the full form of an answer with its table. LaTeX gets only the table, with the rest in its notes.
-func aroundTable(p *renewal.Preset, s *renewal.Survival, t *document.Table, format string) *document.Document {
+// buildFullForm returns the full form of an answer with its table. LaTeX gets only the table, with the rest in its
+// notes.
+func buildFullForm(p *renewal.Preset, s *renewal.Survival, t *document.Table, format string) *document.Document {
 	risks := s.Assessment
 	t.Caption = "Current settings: " + p.Title + ", " + risks.Settings + "."
 	t.Caveats = risks.Stated.Sentences()

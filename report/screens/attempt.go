@@ -15,7 +15,7 @@ import (
 	"fence/report/document"
 )
 
-// A writeFate is what became of a write. The values are in order of severity.
+// writeFate is the outcome of a write. The values are in order of severity.
 type writeFate int
 
 const (
@@ -65,7 +65,7 @@ type storyLine struct {
 
 // Attempt tells the story of a client's attempt, which must exist, and what other postures do with the same write.
 func Attempt(s *lease.Schedule, posture lease.Posture, client, attempt int32) (*document.Brief, error) {
-	st, err := tell(s, posture, client, attempt)
+	st, err := followAttempt(s, posture, client, attempt)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +92,7 @@ func Attempt(s *lease.Schedule, posture lease.Posture, client, attempt int32) (*
 	alternatives := sliceutil.Where(lease.Published(), func(p lease.Posture) bool { return p != posture })
 	width := slices.Max(sliceutil.Map(alternatives, func(p lease.Posture) int { return len(p.Name) }))
 	for _, p := range alternatives {
-		other, err := tell(s, p, client, attempt)
+		other, err := followAttempt(s, p, client, attempt)
 		if err != nil {
 			return nil, err
 		}
@@ -105,7 +105,7 @@ func Attempt(s *lease.Schedule, posture lease.Posture, client, attempt int32) (*
 	return b, nil
 }
 
-func tell(s *lease.Schedule, posture lease.Posture, client, attempt int32) (*story, error) {
+func followAttempt(s *lease.Schedule, posture lease.Posture, client, attempt int32) (*story, error) {
 	log, err := lease.Log(s, posture)
 	if err != nil {
 		return nil, err
@@ -132,7 +132,7 @@ func tell(s *lease.Schedule, posture lease.Posture, client, attempt int32) (*sto
 		}
 		began = began || e.Kind == trace.KindGrant && e.First("hold") == st.hold
 		if began {
-			st.event(e)
+			st.addEvent(e)
 		}
 		if w, ok := st.writes[e.First("id")]; ok && e.Kind == trace.KindApplied {
 			st.stored, st.storedAt, st.highest = &w, e.At, max(st.highest, w.Token)
@@ -149,8 +149,8 @@ func (st *story) sayOfOther(at time.Duration, subject, format string, args ...an
 	st.lines = append(st.lines, storyLine{at: at, text: fmt.Sprintf(format, args...), byOther: true, subject: subject})
 }
 
-// event adds the line for an event, if it matters to the attempt.
-func (st *story) event(e trace.Event) {
+// addEvent adds the line for an event, if it matters to the attempt.
+func (st *story) addEvent(e trace.Event) {
 	g, name := &st.grant, st.client
 	ownWrite := strings.HasPrefix(e.First("id"), st.hold+".")
 	holding := e.Actor == name && e.At < g.LetGo
@@ -158,7 +158,7 @@ func (st *story) event(e trace.Event) {
 	case e.Kind == trace.KindGrant && e.First("hold") == st.hold:
 		st.say(e.At, display.Cyan, "%s gets the lock with token %d, until %s.",
 			name, g.Token, timetext.Instant(g.Until))
-		st.leaseEnd()
+		st.addLeaseEnd()
 	case e.Kind == trace.KindGrant && e.At < g.LetGo:
 		st.sayOfOther(e.At, e.First("hold"), "%s gets the lock with token %s.", e.First("to"), e.First("token"))
 	case e.Kind == trace.KindPause && holding:
@@ -190,8 +190,8 @@ func (st *story) event(e trace.Event) {
 	}
 }
 
-// leaseEnd adds the line for the end of the lease, unless the client releases it in time.
-func (st *story) leaseEnd() {
+// addLeaseEnd adds the line for the end of the lease, unless the client releases it in time.
+func (st *story) addLeaseEnd() {
 	switch g := &st.grant; {
 	case g.How == lease.Expired:
 		st.say(g.Ended, display.Yellow, "%s's lease ends. %[1]s does not notice.", st.client)
@@ -219,7 +219,7 @@ func (st *story) conclude(e trace.Event) {
 			o.text = "The store refuses the write: " + reason.Label + "."
 		}
 	default:
-		o.fate, o.victim, o.text = st.applied(w)
+		o.fate, o.victim, o.text = st.judgeApplied(w)
 		if o.victim != "" {
 			g := &st.timeline.Grants[st.stored.Grant]
 			o.replaced = []string{lease.HoldID(g.Client, g.Attempt), lease.WriteID(g, st.stored.Index)}
@@ -233,7 +233,7 @@ func (st *story) conclude(e trace.Event) {
 	st.say(e.At, style, "%s", o.text)
 }
 
-func (st *story) applied(w lease.Write) (fate writeFate, victim, text string) {
+func (st *story) judgeApplied(w lease.Write) (fate writeFate, victim, text string) {
 	if over := st.stored; over != nil && over.Client != w.Client {
 		victim = lease.ClientName(over.Client)
 		text = fmt.Sprintf("The store applies token %d over token %d. %s's ", w.Token, over.Token, victim)

@@ -24,7 +24,7 @@ func Audit(name, command string, s *audit.Story) *document.Brief {
 	b := &document.Brief{Ran: name + "; " + logSize(s) + "; " + trace.Program, More: auditMore(s),
 		Command: command}
 	b.Answer, b.Detail = views.AuditAnswer(s)
-	if views.Unjudged(l, &s.Report) {
+	if views.IsUnjudged(l, &s.Report) {
 		notes := slices.Concat(l.Header.Remarks, views.AuditNotes(l, &s.Report))
 		b.Body = []document.Block{document.Sentences(notes...)}
 		return b
@@ -72,7 +72,7 @@ func Timelines(name, command string, stories []*audit.Story) *document.Brief {
 func logSize(s *audit.Story) string {
 	l := s.Log()
 	if l.Header.Doubt.StandIns == nil {
-		return frame.Counted(len(l.Events), "event") + views.OfFamily(l)
+		return frame.Counted(len(l.Events), "event") + views.FamilyPhrase(l)
 	}
 	workers, rows := map[string]bool{}, 0
 	for _, e := range l.Events {
@@ -150,7 +150,7 @@ func auditLimits(s *audit.Story, limit int) document.Prose {
 	})
 	remarks := slices.Concat(l.Header.Remarks,
 		sliceutil.Map(s.Report.Remarks, func(r audit.Remark) string { return r.Sentence }))
-	assumed, remarks := unnamedAssumptions(l, remarks)
+	assumed, remarks := mergeNameAssumptions(l, remarks)
 	assumed = append(assumed, summary.Assumed...)
 	if len(s.Cases) == 0 && slices.ContainsFunc(l.Events, isAssumedExpiry) {
 		assumed = append(assumed, "each lease ended when the next worker got the lock")
@@ -178,8 +178,8 @@ func isAssumedExpiry(e trace.Event) bool {
 	return e.Kind == trace.KindExpire && e.First("assumed") == "1"
 }
 
-// unnamedAssumptions replaces the remarks on missing names by one short clause, where no event has such a name.
-func unnamedAssumptions(l *trace.Log, remarks []string) (assumed, others []string) {
+// mergeNameAssumptions replaces the remarks on missing names by one short clause, where no event has such a name.
+func mergeNameAssumptions(l *trace.Log, remarks []string) (assumed, others []string) {
 	var clauses []string
 	for _, x := range []struct{ remark, field, clause string }{
 		{audit.NoLockName, "lock", "one lock"},
@@ -200,7 +200,7 @@ func unnamedAssumptions(l *trace.Log, remarks []string) (assumed, others []strin
 // stepLines returns up to limit steps of the worst case, up to its damage.
 func stepLines(s *audit.Story, limit int) document.Prose {
 	l, c, key := s.Log(), s.Worst(1)[0], s.Digest.Steps
-	steps, omitted := outerOnes(mainSteps(l, c, key), limit)
+	steps, omitted := keepEnds(mainSteps(l, c, key), limit)
 	when := l.When
 	if origin := l.Header.Origin; !origin.IsZero() {
 		when = func(at time.Duration) string { return origin.Add(at).Tick(time.Millisecond) }

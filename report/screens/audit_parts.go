@@ -16,7 +16,8 @@ import (
 
 const clocksAgree = "the clocks agree (see --skew)"
 
-// auditRoom says how many entries of each kind an audit's screen shows. Further remedies are shown if they fit.
+// auditRoom holds the number of entries of each kind that an audit's screen shows. Further remedies are shown if they
+// fit.
 type auditRoom struct {
 	steps, remedies, doubts int
 	drawing                 bool
@@ -39,9 +40,9 @@ func fitAudit(b *document.Brief, compose func(auditRoom) []document.Block) {
 	}
 }
 
-// outerOnes returns the first and the last entries of a list, and the number of the others. With a line for that
+// keepEnds returns the first and the last entries of a list, and the number of the others. With a line for that
 // number they take up to limit lines.
-func outerOnes[T any](all []T, limit int) (kept []T, omitted int) {
+func keepEnds[T any](all []T, limit int) (kept []T, omitted int) {
 	switch {
 	case len(all) <= limit:
 		return all, 0
@@ -60,7 +61,7 @@ func omittedLine(n int, noun string) document.Line {
 	return document.Line{Text: document.Styled("  … "+frame.Counted(n, noun), display.Dim)}
 }
 
-// withOmitted adds a line that counts the entries that [outerOnes] has left out.
+// withOmitted adds a line that counts the entries that [keepEnds] has left out.
 func withOmitted(kept document.Prose, omitted int, noun string) document.Prose {
 	if len(kept) == 0 && omitted > 0 {
 		text := "  … " + frame.Counted(omitted, noun) + " omitted; see --all"

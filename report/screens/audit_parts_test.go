@@ -9,7 +9,7 @@ import (
 
 func TestAnAuditCountsOmittedLinesAndQuotesRules(t *testing.T) {
 	cut := func(limit int) document.Prose {
-		kept, omitted := outerOnes(document.Sentences("a", "b", "c"), limit)
+		kept, omitted := keepEnds(document.Sentences("a", "b", "c"), limit)
 		return withOmitted(kept, omitted, "line")
 	}
 	violated := func(rule string) document.Prose {

@@ -17,9 +17,9 @@ import (
 // Control says whether every posture is tested on the same races.
 func Control(f frame.Frame, _ Setup) *document.Brief {
 	t := table{View: views.Of(f)}
-	listing := t.labelled(nil)
+	listing := t.labelListing(nil)
 	for _, column := range []string{"seeds_differing", "schedules_differing", "both_held", "identical"} {
-		addColumn(listing, document.Column{Head: twoLines(colname.InLease(column))}, t.Having(),
+		addColumn(listing, document.Column{Head: breakInTwo(colname.InLease(column))}, t.RowsWhere(),
 			func(i int) document.Cell { return t.cell(column, i) })
 	}
 	b := &document.Brief{Answer: "Every posture faces the same races, so the comparison is fair.",

@@ -12,8 +12,8 @@ import (
 	"fence/report/views"
 )
 
-// fromMillis writes a number of milliseconds in the unit that suits it.
-func fromMillis(ms float64) string {
+// formatMillis writes a number of milliseconds in the unit that suits it.
+func formatMillis(ms float64) string {
 	value, unit := ms, " ms"
 	switch size := math.Abs(ms); {
 	case size >= 1000:
@@ -35,7 +35,7 @@ func ClockAnswer(v *views.View) string {
 	}
 	if has("min_ms") {
 		if row, size := largestIn(v, "min_ms", "max_ms"); row >= 0 {
-			return sentence("The largest logged offset is %s (%s).", fromMillis(size), v.Plain("series", row))
+			return sentence("The largest logged offset is %s (%s).", formatMillis(size), v.Plain("series", row))
 		}
 	}
 	return ""
@@ -45,7 +45,7 @@ func ClockAnswer(v *views.View) string {
 func messageClockAnswer(v *views.View) string {
 	if row, size := largestIn(v, "jump_ms"); size > 0 {
 		return sentence("The clock of %s appears to jump by about %s or more.", v.Plain("series", row),
-			fromMillis(size))
+			formatMillis(size))
 	}
 	answer, largest := "The messages do not show that any clock differs from the reference.", 0.0
 	for row := range v.Rows() {
@@ -56,7 +56,7 @@ func messageClockAnswer(v *views.View) string {
 		if least > largest {
 			largest = least
 			answer = sentence("The clock of %s is %s by about %s or more.", v.Plain("series", row), direction,
-				fromMillis(least))
+				formatMillis(least))
 		}
 	}
 	return answer
@@ -75,7 +75,7 @@ var fixedTimeAnswers = map[string]string{
 
 // seismicAnswer judges only the methods that suit sensors in the field, which share no LAN.
 func seismicAnswer(v *views.View) string {
-	serves := func(method string) string { return v.Plain("serves", v.Having("method", method)[0]) }
+	serves := func(method string) string { return v.Plain("serves", v.RowsWhere("method", method)[0]) }
 	switch gps, ntp := serves("GPS"), serves("NTP (Internet)"); {
 	case gps == "no":
 		return "Neither GPS nor NTP over the Internet is precise enough."
@@ -98,23 +98,23 @@ func TimeAnswer(name string) TableAnswer {
 		switch name {
 		case "offsets":
 			_, size := largestIn(v, "offset_ms")
-			return "The clocks are up to " + fromMillis(size) + " away from true time."
+			return "The clocks are up to " + formatMillis(size) + " away from true time."
 		case "wedge":
 			_, size := largestIn(v, "error_ms")
-			return "A single exchange misjudges the clock's offset by up to " + fromMillis(size) + "."
+			return "A single exchange misjudges the clock's offset by up to " + formatMillis(size) + "."
 		case "errors":
 			row, size := largestIn(v, "error_ms")
-			return sentence("The largest error is %s, with %s.", fromMillis(size), v.Plain("method", row))
+			return sentence("The largest error is %s, with %s.", formatMillis(size), v.Plain("method", row))
 		case "precision":
 			medians := v.Numbers("error_us_p50")
 			return sentence("The median error ranges from %s to %s, depending on the method.",
-				fromMillis(slices.Min(medians)/1000), fromMillis(slices.Max(medians)/1000))
+				formatMillis(slices.Min(medians)/1000), formatMillis(slices.Max(medians)/1000))
 		case "seismic":
 			return seismicAnswer(v)
 		case "resync":
-			if rows := v.Having("within_delta", "yes"); rows != nil {
+			if rows := v.RowsWhere("within_delta", "yes"); rows != nil {
 				longest := v.Number("interval_s", rows[len(rows)-1])
-				return "Resynchronise the clocks at least every " + fromMillis(1000*longest) + "."
+				return "Resynchronise the clocks at least every " + formatMillis(1000*longest) + "."
 			}
 		}
 		return fixedTimeAnswers[name]
@@ -126,12 +126,12 @@ func ClockErrors(f frame.Frame) *document.Brief {
 	v := views.Of(f)
 	l := &document.Listing{Columns: []document.Column{{Head: "method", Left: true}, {Head: "median error"},
 		{Head: "largest"}}}
-	methods := sliceutil.Map(v.Having(), func(i int) string { return v.Plain("method", i) })
+	methods := sliceutil.Map(v.RowsWhere(), func(i int) string { return v.Plain("method", i) })
 	for _, method := range sliceutil.Distinct(methods) {
-		errors := sliceutil.Map(v.Having("method", method), func(i int) float64 { return v.Number("error_ms", i) })
+		errors := sliceutil.Map(v.RowsWhere("method", method), func(i int) float64 { return v.Number("error_ms", i) })
 		slices.Sort(errors)
-		l.Rows = append(l.Rows, []document.Cell{{Text: method}, {Text: fromMillis(errors[(len(errors)-1)/2])},
-			{Text: fromMillis(errors[len(errors)-1]), Style: display.Bold}})
+		l.Rows = append(l.Rows, []document.Cell{{Text: method}, {Text: formatMillis(errors[(len(errors)-1)/2])},
+			{Text: formatMillis(errors[len(errors)-1]), Style: display.Bold}})
 	}
 	return &document.Brief{Answer: TimeAnswer("errors")(v), Body: []document.Block{l}, Ran: f.Caption(),
 		More: "--all shows every machine; -o errors.png draws the distributions."}

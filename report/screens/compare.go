@@ -25,10 +25,10 @@ func Compare(f frame.Frame, setup Setup) *document.Brief {
 		writes := int64(t.Number("attempts", 0)) * int64(setup.Params.Writes)
 		meanings = append(meanings, "Every posture faces the same "+frame.Counted(writes, "attempt")+" to write.")
 	}
-	for _, i := range t.Having() {
+	for _, i := range t.RowsWhere() {
 		listing.Rows = append(listing.Rows, append([]document.Cell{t.postureCell(i), t.cell("aborted", i),
 			t.cell("refused", i), t.cell("unlocked_applied", i)},
-			t.answerCells(t.damage.column, i, t.Having(), colorOf(t.posture(i)))...))
+			t.answerCells(t.damage.column, i, t.RowsWhere(), colorOf(t.posture(i)))...))
 		meanings = append(meanings, t.posture(i).Meaning())
 	}
 	b := &document.Brief{Body: []document.Block{listing, document.Glossary(append(meanings, unlockedMeans)...)},
@@ -42,45 +42,45 @@ func Compare(f frame.Frame, setup Setup) *document.Brief {
 
 func (t table) compareAnswer(setup Setup) (answer, detail string) {
 	p := setup.Params
-	clean := sliceutil.Where(t.Having(), t.isClean)
-	damaged := slices.DeleteFunc(t.Having(), t.isClean)
-	if slices.ContainsFunc(t.Having(), t.abortsAll) {
+	clean := sliceutil.Where(t.RowsWhere(), t.isClean)
+	damaged := slices.DeleteFunc(t.RowsWhere(), t.isClean)
+	if slices.ContainsFunc(t.RowsWhere(), t.abortsAll) {
 		return "The expiry check aborts every write, so its zeros mean nothing.", smallerMargin
 	}
 	switch {
-	case len(damaged) == 0 && t.Having("posture", lease.Unprotected.Name) != nil:
-		return fitting(sentence("%s, even with no protection.", t.noDamage()), sentence("%s.", t.noDamage())), ""
+	case len(damaged) == 0 && t.RowsWhere("posture", lease.Unprotected.Name) != nil:
+		return firstThatFits(sentence("%s, even with no protection.", t.noDamage()), sentence("%s.", t.noDamage())), ""
 	case len(damaged) == 0:
 		return sentence("%s.", t.noDamage()),
 			"To see whether these faults can do any damage, add the posture unprotected."
 	case len(clean) == 0:
-		return t.nothingHelps(p)
+		return t.answerAllDamaged(p)
 	}
 	fenced := sliceutil.Where(clean, func(i int) bool { return isFenced(t.posture(i)) })
 	if fenced == nil && !setup.Replay { // without a fence, a zero may be luck
 		few := t.tooFew("show whether " + t.posture(clean[0]).Phrase() + " stops all the damage")
-		return few, t.counts(damaged) + t.moreTrials()
+		return few, t.describeCounts(damaged) + t.suggestMoreTrials()
 	}
 	if setup.Replay {
 		phrases := sliceutil.Map(clean, func(i int) string { return t.posture(i).Phrase() })
 		return sentence("%s %s no damage through in %s.", textutil.Join(phrases, "and"),
-			conjugate("let", len(clean) > 1), t.these()), t.counts(damaged)
+			conjugate("let", len(clean) > 1), t.theseTrials()), t.describeCounts(damaged)
 	}
 	isUnsure := func(i int) bool { return !slices.Contains(fenced, i) && !t.exceeds(t.damage.column, i, fenced[0]) }
-	if i := slices.IndexFunc(t.Having(), isUnsure); i >= 0 {
+	if i := slices.IndexFunc(t.RowsWhere(), isUnsure); i >= 0 {
 		few := t.tooFew("tell " + t.posture(i).Phrase() + " from " + t.posture(fenced[0]).Phrase())
-		return fitting(few+t.moreTrials(), few), t.counts(damaged)
+		return firstThatFits(few+t.suggestMoreTrials(), few), t.describeCounts(damaged)
 	}
 	scope := ""
 	if p.Failover == lease.Lossy || readsAreUnfenced(p) { // a fence then guarantees nothing either
-		scope = " in " + t.these()
+		scope = " in " + t.theseTrials()
 	}
 	if len(clean) == 1 {
-		return "Only " + t.posture(clean[0]).Phrase() + " stops all the damage" + scope + ".", t.counts(damaged)
+		return "Only " + t.posture(clean[0]).Phrase() + " stops all the damage" + scope + ".", t.describeCounts(damaged)
 	}
 	names := strings.Join(sliceutil.Map(clean, func(i int) string { return t.Plain("posture", i) }), ", ")
 	some := fmt.Sprintf("%s postures stop all the damage%s", numberWord(len(clean)), scope)
-	return fitting(some+": "+names+".", some+"."), t.counts(damaged)
+	return firstThatFits(some+": "+names+".", some+"."), t.describeCounts(damaged)
 }
 
 const smallerMargin = "Try a smaller margin, a longer lease or shorter work."
@@ -94,8 +94,8 @@ func numberWord(n int) string {
 	return fmt.Sprint(n)
 }
 
-// moreTrials suggests how to see rarer events.
-func (t table) moreTrials() string {
+// suggestMoreTrials suggests how to see rarer events.
+func (t table) suggestMoreTrials() string {
 	if t.lacksRecordedTime() {
 		return ""
 	}
@@ -106,10 +106,10 @@ func (t table) moreTrials() string {
 	return fmt.Sprintf(" Try --trials %d.", max(1000, 10*trials))
 }
 
-// nothingHelps is the answer if every posture has some damage.
-func (t table) nothingHelps(p *lease.Params) (answer, detail string) {
-	rows := t.Having()
-	answer, detail = "No posture stops all the damage.", t.counts(t.with(t.damage.column, rows))
+// answerAllDamaged returns the answer for a table in which every posture has some damage.
+func (t table) answerAllDamaged(p *lease.Params) (answer, detail string) {
+	rows := t.RowsWhere()
+	answer, detail = "No posture stops all the damage.", t.describeCounts(t.rowsWith(t.damage.column, rows))
 	if len(rows) == 1 {
 		return detail, ""
 	}
@@ -118,7 +118,7 @@ func (t table) nothingHelps(p *lease.Params) (answer, detail string) {
 		return t.Plain("posture", i) + " " + t.Plain(t.damage.column, i)
 	})
 	each := "Every posture " + t.damage.does() + ": " + strings.Join(counts, ", ") + "."
-	if t.count(rows[0]) > 0 && fitting(each, "") == each {
+	if t.count(rows[0]) > 0 && firstThatFits(each, "") == each {
 		answer, detail = each, ""
 	}
 	if t.damage == lost && readsAreUnfenced(p) && slices.ContainsFunc(rows, func(i int) bool {
@@ -129,10 +129,10 @@ func (t table) nothingHelps(p *lease.Params) (answer, detail string) {
 	return answer, detail
 }
 
-// counts says how often the damage occurs under the postures of some rows.
-func (t table) counts(rows []int) string {
+// describeCounts says how often the damage occurs under the postures of some rows.
+func (t table) describeCounts(rows []int) string {
 	under := func(i int) string {
-		return views.Often(t.count(i)) + " with " + t.posture(i).ShortPhrase()
+		return views.FormatTimes(t.count(i)) + " with " + t.posture(i).ShortPhrase()
 	}
 	start := textutil.Capitalize(t.damage.happens()) + " "
 	if len(rows) == 1 {

@@ -50,7 +50,7 @@ func Costs(family *protocol.Family, q protocol.Question, f frame.Frame, options 
 	var notes document.Prose
 	switch {
 	case options.Versus != "":
-		listing, b.Answer, b.Detail = t.versus()
+		listing, b.Answer, b.Detail = t.compareWithBaseline()
 		notes = document.Glossary(t.meaning())
 	case t.measure.Needs != "":
 		notes = t.addLeadMeasures(listing)
@@ -70,7 +70,7 @@ func costTableOf(family *protocol.Family, q protocol.Question, f frame.Frame, ch
 		t.words = leadWords
 	}
 	t.knobs = slices.DeleteFunc(views.SettingsOf(family, f)[1:], func(name string) bool { return name == "n" })
-	t.largest = t.Having("n", int(slices.Max(t.Numbers("n"))))
+	t.largest = t.RowsWhere("n", int(slices.Max(t.Numbers("n"))))
 	measures := views.MeasuresIn(family, f)
 	asked := sliceutil.Where(measures, func(m protocol.Measure) bool { return m.Name == q.Measure })
 	measures = append(asked, measures...)
@@ -101,8 +101,8 @@ func (t costTable) meaning() string {
 
 func (t costTable) isMeasured(row int) bool { return !math.IsNaN(t.Number(t.measure.Name, row)) }
 
-// unpromised returns the rules that a row's algorithm breaks or waives, except one that does not apply to it.
-func (t costTable) unpromised(row int) []string {
+// unpromisedRules returns the rules that a row's algorithm breaks or waives, except one that does not apply to it.
+func (t costTable) unpromisedRules(row int) []string {
 	a, err := t.family.Algorithm(t.Plain("algorithm", row))
 	if err != nil {
 		return nil
@@ -112,7 +112,7 @@ func (t costTable) unpromised(row int) []string {
 
 // differInOnePromise reports whether the only rule that any algorithm lacks is the one that the words describe.
 func (t costTable) differInOnePromise() bool {
-	lacking := sliceutil.Distinct(slices.Concat(sliceutil.Map(t.largest, t.unpromised)...))
+	lacking := sliceutil.Distinct(slices.Concat(sliceutil.Map(t.largest, t.unpromisedRules)...))
 	return slices.Equal(lacking, []string{t.words.promiseRule})
 }
 
@@ -143,7 +143,7 @@ func (t costTable) answer() (answer, detail string) {
 	if t.tie != "" {
 		return t.tie, sentence("the rows differ in %q, from %s.", t.name(), span)
 	}
-	sound := sliceutil.Where(t.largest, func(i int) bool { return len(t.unpromised(i)) == 0 })
+	sound := sliceutil.Where(t.largest, func(i int) bool { return len(t.unpromisedRules(i)) == 0 })
 	names := t.algorithms(sound)
 	if len(sound) == len(t.largest) || len(names) == 0 || len(names) > 3 {
 		return t.statement(span), ""
@@ -187,7 +187,7 @@ func (t costTable) sampleSize() string {
 	return "Each mean is based on at least " + events + "."
 }
 
-// exact returns a label without rounding it.
-func (t costTable) exact(column string, row int) string {
+// exactLabel returns a label without rounding it.
+func (t costTable) exactLabel(column string, row int) string {
 	return frame.Must(t.Column(column)).Text(row)
 }

@@ -20,7 +20,7 @@ import (
 func (t costTable) labels(rows []int, further ...string) *document.Listing {
 	l := &document.Listing{Requested: true, Rows: make([][]document.Cell, len(rows))}
 	for _, name := range slices.Concat([]string{"algorithm"}, t.knobs, further) {
-		column, write := document.Column{Head: name, Left: true}, func(i int) string { return t.exact(name, i) }
+		column, write := document.Column{Head: name, Left: true}, func(i int) string { return t.exactLabel(name, i) }
 		if strings.HasSuffix(name, "_ms") && !slices.ContainsFunc(t.Numbers(name), math.IsNaN) {
 			column, write = document.Column{Head: axisName(name)}, t.durationWriter(name)
 		}
@@ -49,11 +49,11 @@ func (t costTable) addSizes(l *document.Listing) {
 	}
 	labels := append([]string{"algorithm"}, t.knobs...)
 	key := func(i int) string {
-		return strings.Join(sliceutil.Map(labels, func(name string) string { return t.exact(name, i) }), "\x00")
+		return strings.Join(sliceutil.Map(labels, func(name string) string { return t.exactLabel(name, i) }), "\x00")
 	}
 	for k, n := range sizes {
 		values, style, head := map[string]string{}, display.Style(0), views.Short(n)
-		for _, i := range t.Having("n", int(n)) {
+		for _, i := range t.RowsWhere("n", int(n)) {
 			values[key(i)] = t.text(t.columnOf(i), i)
 		}
 		if k == 0 {
@@ -103,7 +103,7 @@ func (t costTable) formula(row int, setting protocol.Setting) document.Cell {
 	}
 	setting.N = int(t.Number("n", row))
 	for _, knob := range t.knobs {
-		setting = setting.With(knob, t.exact(knob, row))
+		setting = setting.With(knob, t.exactLabel(knob, row))
 	}
 	return document.Cell{Text: t.family.FormulaText(a, t.measure.Name, setting)}
 }
@@ -114,7 +114,7 @@ func (t costTable) addPromises(l *document.Listing) document.Prose {
 	if !t.differInOnePromise() {
 		const width = 26 // a longer list would displace the costs
 		addColumn(l, document.Column{Head: "not guaranteed", Left: true}, t.largest, func(i int) document.Cell {
-			rules := sliceutil.Map(t.unpromised(i), label.Rule)
+			rules := sliceutil.Map(t.unpromisedRules(i), label.Rule)
 			text := strings.Join(rules, ", ")
 			if len(text) > width && len(rules) > 1 {
 				text = fmt.Sprintf("%s, %d more", rules[0], len(rules)-1)
@@ -124,7 +124,7 @@ func (t costTable) addPromises(l *document.Listing) document.Prose {
 		return nil
 	}
 	addColumn(l, document.Column{Head: t.words.promise}, t.largest, func(i int) document.Cell {
-		if len(t.unpromised(i)) > 0 {
+		if len(t.unpromisedRules(i)) > 0 {
 			return document.Cell{Text: "no", Style: display.Dim}
 		}
 		return document.Cell{Text: "yes", Style: display.Bold}
@@ -151,18 +151,18 @@ func (t costTable) addLeadMeasures(l *document.Listing) document.Prose {
 		"A write is called stale if it is applied after another leader has taken over.")
 }
 
-// versus returns the table and the answer for paired differences.
-func (t costTable) versus() (l *document.Listing, answer, detail string) {
+// compareWithBaseline returns the table and the answer for paired differences.
+func (t costTable) compareWithBaseline() (l *document.Listing, answer, detail string) {
 	d := differencesOf(t.View, t.measure.Name+"_diff")
-	rows, baseline := t.largest, t.exact(d.axis, d.baseline)
+	rows, baseline := t.largest, t.exactLabel(d.axis, d.baseline)
 	if d.axis != "algorithm" {
 		baseline = d.axis + "=" + baseline
 	}
 	if d.axis == "n" {
-		rows = t.Having()
+		rows = t.RowsWhere()
 	}
 	l = t.labels(rows, "n")
-	addColumn(l, document.Column{Head: twoLines(t.name())}, rows,
+	addColumn(l, document.Column{Head: breakInTwo(t.name())}, rows,
 		func(i int) document.Cell { return t.cell(t.measure.Name, i) })
 	d.addColumns(l, rows)
 	answer, detail = d.answer(rows, t.name(), baseline, "runs")

@@ -26,7 +26,7 @@ func differencesOf(v *views.View, column string) differences {
 	labels := frame.Must(v.Column(role.BaselineColumn))
 	d := differences{View: v, column: column, axis: role.BaselineColumn}
 	d.isBaseline = func(row int) bool { return labels.Text(row) == role.BaselineCell }
-	d.baseline = max(0, slices.IndexFunc(v.Having(), d.isBaseline))
+	d.baseline = max(0, slices.IndexFunc(v.RowsWhere(), d.isBaseline))
 	return d
 }
 
@@ -38,9 +38,9 @@ func (d differences) of(row int) frame.Limits {
 func (d differences) addColumns(l *document.Listing, rows []int) {
 	signed := func(x float64) string {
 		if x > 0 {
-			return "+" + threeDigits(x)
+			return "+" + formatThreeDigits(x)
 		}
-		return threeDigits(x)
+		return formatThreeDigits(x)
 	}
 	l.Columns = append(l.Columns, document.Column{Head: "difference"}, document.Column{Head: "95 %"})
 	for k, i := range rows {

@@ -22,9 +22,9 @@ const sentOver = "sent_over"
 func Drift(f frame.Frame, setup Setup) *document.Brief {
 	t := table{View: views.Of(f)}
 	ppm := func(i int) float64 { return t.Number("drift_ppm", i) }
-	slow := sliceutil.Where(t.Having(), func(i int) bool { return ppm(i) < 0 })
+	slow := sliceutil.Where(t.RowsWhere(), func(i int) bool { return ppm(i) < 0 })
 	slices.SortStableFunc(slow, func(i, j int) int { return cmp.Compare(ppm(j), ppm(i)) })
-	steps := t.Having("drift_ppm", 0)
+	steps := t.RowsWhere("drift_ppm", 0)
 	steps = []int{steps[0], steps[len(steps)-1]} // no margin, and the widest
 	rows := slices.Concat(slow, steps)
 	listing := &document.Listing{Columns: append([]document.Column{{Head: "clock", Left: true}, {Head: "margin"}},
@@ -42,7 +42,7 @@ func Drift(f frame.Frame, setup Setup) *document.Brief {
 	}
 	slowest, term := -ppm(slow[len(slow)-1]), setup.Params.Lease
 	fast := "A fast clock is safe."
-	if slices.ContainsFunc(t.with(sentOver, t.Having()), func(i int) bool { return ppm(i) > 0 }) {
+	if slices.ContainsFunc(t.rowsWith(sentOver, t.RowsWhere()), func(i int) bool { return ppm(i) > 0 }) {
 		fast = "Fast clocks also let writes pass."
 	}
 	b := &document.Brief{More: "--all adds results for clocks that run fast, and the number of aborted writes.",
@@ -75,7 +75,7 @@ func describeSteps(p *lease.Params) (name, loss string) {
 }
 
 func (t table) driftAnswer(slow, steps []int) (answer, detail string) {
-	passing := t.with(sentOver, slow)
+	passing := t.rowsWith(sentOver, slow)
 	hasMargin := func(i int) bool { return t.Number("margin_ms", i) > 0 }
 	stepsPass := t.Number(sentOver, steps[1]) > 0
 	if stepsPass {
@@ -92,8 +92,8 @@ func (t table) driftAnswer(slow, steps []int) (answer, detail string) {
 		return "A small margin absorbs clock drift, but not steps.", ""
 	case t.Number(sentOver, steps[0]) == 0:
 		return "A small margin absorbs clock drift.",
-			sentence("clock steps let no write pass in %s, even without a margin.", t.these())
+			sentence("clock steps let no write pass in %s, even without a margin.", t.theseTrials())
 	}
 	return "A small margin absorbs clock drift.",
-		sentence("with that margin, steps let no write pass after expiry in %s.", t.these())
+		sentence("with that margin, steps let no write pass after expiry in %s.", t.theseTrials())
 }

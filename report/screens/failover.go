@@ -17,10 +17,10 @@ func Failover(f frame.Frame, setup Setup) *document.Brief {
 		{Head: "posture", Left: true}, {Head: "refused\nwhile live"}, {Head: "95 %", Optional: true},
 		{Head: "same-token\noverwrites"}},
 		answerColumns(t.damage.head, 10)...), Requested: true}
-	for _, i := range t.Having() {
+	for _, i := range t.RowsWhere() {
 		listing.Rows = append(listing.Rows, append([]document.Cell{t.cell("failover", i), t.postureCell(i),
 			t.cell("refused_live", i), t.intervalCell("refused_live", i), t.cell("same_token", i)},
-			t.answerCells(t.damage.column, i, t.Having(), colorOf(t.posture(i)))...))
+			t.answerCells(t.damage.column, i, t.RowsWhere(), colorOf(t.posture(i)))...))
 	}
 	b := &document.Brief{More: "--all shows more counters."}
 	names, strict := t.postureNames(), ""
@@ -50,7 +50,7 @@ func (t table) failoverAnswer(posture string) (answer, detail string) {
 		detail = sentence("%s still works if the lock service replicates its tokens by consensus.", p.Phrase())
 	}
 	counts := sentence("with %s, %s after lossy failovers, against %s without failovers.", p.Phrase(),
-		t.writesThat(lossy), t.Plain(t.damage.column, none))
+		t.describeWrites(lossy), t.Plain(t.damage.column, none))
 	switch {
 	case t.exceeds(t.damage.column, lossy, none) && isFenced(p):
 		return "A failover that loses tokens breaks " + p.Phrase() + ".", detail
@@ -59,7 +59,7 @@ func (t table) failoverAnswer(posture string) (answer, detail string) {
 	case t.exceeds("refused_live", lossy, none):
 		return "A failover that loses tokens makes the store refuse good writes.", counts
 	case t.count(lossy) == t.count(none) && t.Number("trials", 0) >= usualTrials:
-		return sentence("with %s, lost tokens add no damage in %s.", p.Phrase(), t.these()), ""
+		return sentence("with %s, lost tokens add no damage in %s.", p.Phrase(), t.theseTrials()), ""
 	}
 	return t.tooFew("show whether lost tokens add to the damage"), counts
 }

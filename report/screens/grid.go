@@ -42,22 +42,22 @@ func Grid(f frame.Frame, setup Setup) *document.Brief {
 
 // otherDamage names the worst row that has damage although it has none of the kind that the table shows.
 func (t table) otherDamage(axes []string) document.Prose {
-	zeros := sliceutil.Where(t.Having(), func(i int) bool { return t.count(i) == 0 })
+	zeros := sliceutil.Where(t.RowsWhere(), func(i int) bool { return t.count(i) == 0 })
 	for _, other := range []damage{lost, overwritten} {
-		if rows := t.with(other.column, zeros); rows != nil {
+		if rows := t.rowsWith(other.column, zeros); rows != nil {
 			count := func(i int) float64 { return t.Number(other.column, i) }
 			worst := slices.MaxFunc(rows, func(i, j int) int { return cmp.Compare(count(i), count(j)) })
 			return document.Prose{document.Doubt("Not counted:", fmt.Sprintf("with %s and %s, %s %s.",
-				t.posture(worst).Phrase(), t.setting(axes, worst), other.happens(), views.Often(count(worst))))}
+				t.posture(worst).Phrase(), t.setting(axes, worst), other.happens(), views.FormatTimes(count(worst))))}
 		}
 	}
 	return nil
 }
 
-// labelled returns a listing with the parameters and the posture of every row.
-func (t table) labelled(axes []string) *document.Listing {
-	listing := t.axisListing(axes, t.Having())
-	addColumn(listing, document.Column{Head: "posture", Left: true}, t.Having(), t.postureCell)
+// labelListing returns a listing with the parameters and the posture of every row.
+func (t table) labelListing(axes []string) *document.Listing {
+	listing := t.axisListing(axes, t.RowsWhere())
+	addColumn(listing, document.Column{Head: "posture", Left: true}, t.RowsWhere(), t.postureCell)
 	return listing
 }
 
@@ -79,7 +79,7 @@ func (t table) axisListing(axes []string, rows []int) *document.Listing {
 // durationWriter returns a function that writes the cells of a column of milliseconds exactly, all in the same unit.
 func (t table) durationWriter(column string) func(row int) string {
 	for decimals, step := range []time.Duration{time.Second, 100 * time.Millisecond, 10 * time.Millisecond} {
-		if !slices.ContainsFunc(t.Having(), func(i int) bool { return t.duration(column, i)%step != 0 }) {
+		if !slices.ContainsFunc(t.RowsWhere(), func(i int) bool { return t.duration(column, i)%step != 0 }) {
 			return func(i int) string { return fmt.Sprintf("%.*f s", decimals, t.Number(column, i)/1000) }
 		}
 	}
@@ -92,15 +92,15 @@ func (t table) setting(axes []string, row int) string {
 		"and")
 }
 
-// extremes says where a measure is lowest and highest.
-func (t table) extremes(axes []string, least, most int) string {
+// describeExtremes says where a measure is lowest and highest.
+func (t table) describeExtremes(axes []string, least, most int) string {
 	return "The lowest value is at " + t.setting(axes, least) + ". The highest is at " + t.setting(axes, most) + "."
 }
 
 // damageGrid has a row for each combination, and a column for each posture. All rows have the same number of trials.
 func (t table) damageGrid(setup Setup) *document.Brief {
 	names := t.postureNames()
-	byPosture := sliceutil.Map(names, func(name string) []int { return t.Having("posture", name) })
+	byPosture := sliceutil.Map(names, func(name string) []int { return t.RowsWhere("posture", name) })
 	lead := t.leadPosture(byPosture, setup.Axes)
 	listing, group := t.axisListing(setup.Axes, byPosture[lead]), strings.ReplaceAll(t.damage.head, "\n", " ")
 	// A check can hide any damage by aborting enough writes, so its cost is shown too.
@@ -145,7 +145,7 @@ func (t table) damageGrid(setup Setup) *document.Brief {
 // leadPosture returns the index of the posture that a grid's answer is about: the first that has any damage. If the
 // margin varies, a posture with a check comes first, since the margin does not affect the others.
 func (t table) leadPosture(byPosture [][]int, axes []string) int {
-	hasDamage := func(rows []int) bool { return t.with(t.damage.column, rows) != nil }
+	hasDamage := func(rows []int) bool { return t.rowsWith(t.damage.column, rows) != nil }
 	checked := slices.IndexFunc(byPosture, func(rows []int) bool {
 		return hasDamage(rows) && t.posture(rows[0]).Check
 	})
@@ -157,7 +157,7 @@ func (t table) leadPosture(byPosture [][]int, axes []string) int {
 
 // abortingPosture returns the index of a posture that aborts writes, preferably lead, or -1 if none does.
 func (t table) abortingPosture(byPosture [][]int, lead int) int {
-	aborts := func(rows []int) bool { return t.with("aborted", rows) != nil }
+	aborts := func(rows []int) bool { return t.rowsWith("aborted", rows) != nil }
 	if aborts(byPosture[lead]) {
 		return lead
 	}
@@ -183,10 +183,10 @@ func (t table) gridAnswer(least, most int, axes []string) (answer, detail string
 		return sentence("%s, in any row.", t.noDamage()), ""
 	case t.count(least) == t.count(most):
 		return sentence("with %s, %s %s in every row.", t.posture(most).Phrase(), t.damage.happens(),
-			views.Often(t.count(most))), ""
+			views.FormatTimes(t.count(most))), ""
 	}
-	worst := sentence("with %s, %s %s", t.posture(most).Phrase(), t.damage.happens(), views.Often(t.count(most)))
-	answer = fitting(worst+" in the worst row.", worst+" at worst.")
+	worst := sentence("with %s, %s %s", t.posture(most).Phrase(), t.damage.happens(), views.FormatTimes(t.count(most)))
+	answer = firstThatFits(worst+" in the worst row.", worst+" at worst.")
 	settings := slices.DeleteFunc(slices.Clone(axes), func(axis string) bool { return axis == "replicate" })
 	if t.setting(settings, most) == t.setting(settings, least) {
 		return answer, sentence("with another seed, the count is %s. Only chance makes them differ.",

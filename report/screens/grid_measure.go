@@ -69,8 +69,8 @@ func estimateCells(x frame.Limits, write func(float64) string) []document.Cell {
 	return []document.Cell{{Text: value, Style: display.Bold}, {Text: interval, Style: display.Dim}}
 }
 
-// threeDigits writes a number with at least three significant digits, however small it is.
-func threeDigits(x float64) string {
+// formatThreeDigits writes a number with at least three significant digits, however small it is.
+func formatThreeDigits(x float64) string {
 	switch {
 	case math.IsNaN(x) || math.Abs(x) >= 100:
 		return views.Short(x)
@@ -80,8 +80,8 @@ func threeDigits(x float64) string {
 	return strconv.FormatFloat(x, 'g', 3, 64)
 }
 
-// twoLines breaks a long heading at the space that is nearest to its middle.
-func twoLines(head string) string {
+// breakInTwo breaks a long heading at the space that is nearest to its middle.
+func breakInTwo(head string) string {
 	if first, second, found := textutil.CutInHalf(head); found {
 		return first + "\n" + second
 	}
@@ -90,17 +90,17 @@ func twoLines(head string) string {
 
 // screen returns a table with a row for each combination and posture, below the range of the measure.
 func (m measure) screen() *document.Brief {
-	listing := m.labelled(m.axes)
+	listing := m.labelListing(m.axes)
 	if m.Has("precise") {
-		addColumn(listing, document.Column{Head: "trials", Optional: true}, m.Having(),
+		addColumn(listing, document.Column{Head: "trials", Optional: true}, m.RowsWhere(),
 			func(i int) document.Cell { return m.cell("trials", i) })
 	}
-	known := sliceutil.Where(m.Having(), func(i int) bool { return !math.IsNaN(m.Number(m.column, i)) })
+	known := sliceutil.Where(m.RowsWhere(), func(i int) bool { return !math.IsNaN(m.Number(m.column, i)) })
 	most := sliceutil.MaxOf(known, func(i int) float64 { return m.Number(m.column, i) })
-	listing.Columns = append(listing.Columns, answerColumns(twoLines(m.name()), 14)...)
+	listing.Columns = append(listing.Columns, answerColumns(breakInTwo(m.name()), 14)...)
 	for i := range listing.Rows {
 		bar := document.Bar(m.Number(m.column, i), most, colorOf(m.posture(i)))
-		cells := estimateCells(m.estimate(i), threeDigits)
+		cells := estimateCells(m.estimate(i), formatThreeDigits)
 		if m.NoneSeen(m.column, i) != "" {
 			cells[0].Text = evidence.NoneSeen
 		}
@@ -130,7 +130,8 @@ func (m measure) answer(known []int) (answer, detail string, ends []int) {
 	byValue := func(i, j int) int { return cmp.Compare(value(i), value(j)) }
 	least, most := slices.MinFunc(rows, byValue), slices.MaxFunc(rows, byValue)
 	ends = []int{least, most}
-	span := strings.Join(sliceutil.Distinct([]string{threeDigits(value(least)), threeDigits(value(most))}), " to ")
+	span := strings.Join(sliceutil.Distinct([]string{formatThreeDigits(value(least)), formatThreeDigits(value(most))}),
+		" to ")
 	answer = sentence("with %s, %s.", posture.Phrase(), m.statement(span))
 	switch {
 	case value(least) == value(most):
@@ -138,7 +139,7 @@ func (m measure) answer(known []int) (answer, detail string, ends []int) {
 	case m.estimate(most).Low <= m.estimate(least).High:
 		return answer, intervalsOverlap, ends
 	}
-	return answer, m.extremes(m.axes, least, most), ends
+	return answer, m.describeExtremes(m.axes, least, most), ends
 }
 
 // statement says that the measure has some value, as in "newer work is destroyed 3 times per trial".
@@ -171,26 +172,26 @@ func (m measure) versusScreen() *document.Brief {
 	if own := strings.TrimSuffix(strings.TrimSuffix(m.column, "_diff"), "_ratio"); m.Has(own + "_diff") {
 		counter, rate, head = own, own+"_per_trial", m.Label(own)+"\nper trial"
 		if !m.Has(rate) { // it is a rate itself
-			rate, head = own, twoLines(m.Label(own))
+			rate, head = own, breakInTwo(m.Label(own))
 		}
 	}
 	d := differencesOf(m.View, counter+"_diff")
-	listing := m.labelled(m.axes)
+	listing := m.labelListing(m.axes)
 	if rate != "abort_pct" {
-		addColumn(listing, document.Column{Head: "aborted", Optional: true}, m.Having(),
+		addColumn(listing, document.Column{Head: "aborted", Optional: true}, m.RowsWhere(),
 			func(i int) document.Cell { return document.Cell{Text: percent(m.Number("abort_pct", i))} })
 	}
-	addColumn(listing, document.Column{Head: head, Optional: true}, m.Having(),
+	addColumn(listing, document.Column{Head: head, Optional: true}, m.RowsWhere(),
 		func(i int) document.Cell {
-			return document.Cell{Text: cmp.Or(m.NoneSeen(rate, i), threeDigits(m.Number(rate, i)))}
+			return document.Cell{Text: cmp.Or(m.NoneSeen(rate, i), formatThreeDigits(m.Number(rate, i)))}
 		})
-	d.addColumns(listing, m.Having())
+	d.addColumns(listing, m.RowsWhere())
 	baseline := m.posture(d.baseline).Phrase()
 	if d.axis != "posture" {
 		baseline = m.setting([]string{d.axis}, d.baseline)
 	}
 	b := &document.Brief{More: moreRows, Body: []document.Block{listing, document.Glossary(
 		fmt.Sprintf("Each row is compared with %s, on the same seeds.", baseline))}}
-	b.Answer, b.Detail = d.answer(m.Having(), m.Label(counter), baseline, "trials")
+	b.Answer, b.Detail = d.answer(m.RowsWhere(), m.Label(counter), baseline, "trials")
 	return b
 }

@@ -45,13 +45,14 @@ func Leaders(command string, s *leaders.Story) *document.Brief {
 		if c.Between == leaders.Overlap && len(c.Remedy) > 1 && len(advice) > 2 {
 			advice[2].Optional = false // the first remedy is for the cause, and this one for the overlap
 		}
-		return []document.Block{drawing, explainChange(s, c, r.steps), advice, electionLimits(s, r.doubts), closing(s)}
+		return []document.Block{drawing, explainChange(s, c, r.steps), advice, electionLimits(s, r.doubts),
+			closingLines(s)}
 	})
 	return b
 }
 
-// closing returns the advise command for a pause or an outage that the audit has measured.
-func closing(s *leaders.Story) document.Prose {
+// closingLines returns the advise command for a pause or an outage that the audit has measured.
+func closingLines(s *leaders.Story) document.Prose {
 	summary := &s.Digest
 	if summary.Closing == 0 {
 		return nil
@@ -116,7 +117,7 @@ func isUnsureHandover(c *leaders.Change) bool {
 
 // explainChange quotes up to limit of the lines that show a change. It shortens them, but never rewords them.
 func explainChange(s *leaders.Story, c *leaders.Change, limit int) document.Prose {
-	events, omitted := outerOnes(c.Evidence, limit)
+	events, omitted := keepEnds(c.Evidence, limit)
 	prose := citedLines(sliceutil.Map(events, func(seq int) [3]string {
 		e := s.Audit.Log().Events[seq]
 		said := cmp.Or(e.First("said"), "(its "+strings.ReplaceAll(e.First("shows"), "-", " ")+")")

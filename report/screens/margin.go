@@ -17,10 +17,10 @@ import (
 func Margin(f frame.Frame, setup Setup) *document.Brief {
 	t := tableOf(f)
 	checks := func(i int) bool { return t.posture(i).Check }
-	rows := sliceutil.Where(t.Having(), checks)
+	rows := sliceutil.Where(t.RowsWhere(), checks)
 	// The answer is about the check alone, if it was run: with a fence, the margin hardly matters.
 	lead := rows[max(0, slices.IndexFunc(rows, func(i int) bool { return !isFenced(t.posture(i)) }))]
-	curve := t.Having("posture", t.Plain("posture", lead))
+	curve := t.RowsWhere("posture", t.Plain("posture", lead))
 	listing := &document.Listing{Columns: append([]document.Column{{Head: "margin"}, {Head: "aborted"}, {Bar: 16}},
 		answerColumns(t.damage.head, 16)...), Requested: true}
 	several := len(curve) < len(rows)
@@ -44,7 +44,7 @@ func Margin(f frame.Frame, setup Setup) *document.Brief {
 	meaning := "A client writes only if the time left on its " +
 		timetext.Exact(setup.Params.Lease) + " lease exceeds the margin."
 	b := &document.Brief{More: "--all shows more counters. To draw it, add -o margin.png.",
-		Body: []document.Block{listing, t.references(meaning, slices.DeleteFunc(t.Having(), checks))}}
+		Body: []document.Block{listing, t.listReferences(meaning, slices.DeleteFunc(t.RowsWhere(), checks))}}
 	if setup.Usual && !several {
 		b.More = "--all shows more counters. To draw it: fence margin -o margin.png"
 	}
@@ -55,8 +55,8 @@ func Margin(f frame.Frame, setup Setup) *document.Brief {
 	return b
 }
 
-// references follows a sentence with a line for each posture without a check.
-func (t table) references(meaning string, rows []int) document.Prose {
+// listReferences returns a sentence, followed by a line for each posture without a check.
+func (t table) listReferences(meaning string, rows []int) document.Prose {
 	if len(rows) == 0 {
 		return document.Glossary(meaning)
 	}
@@ -95,7 +95,7 @@ func (t table) marginAnswer(rows []int) (answer, detail string) {
 	narrow, wide := sorted[0], sorted[len(sorted)-1]
 	if len(rows) == 1 {
 		return sentence("a margin of %s aborts %s of the writes.", margin(wide), aborted(wide)),
-			sentence("in %s, %s.", t.these(), t.writesThat(wide))
+			sentence("in %s, %s.", t.theseTrials(), t.describeWrites(wide))
 	}
 	cost := sentence("a margin of %s aborts %s of the writes. A margin of %s aborts %s.",
 		margin(narrow), aborted(narrow), margin(wide), aborted(wide))
@@ -106,12 +106,12 @@ func (t table) marginAnswer(rows []int) (answer, detail string) {
 	switch {
 	case t.abortsAll(narrow):
 		return "Every margin aborts every write.", smallerMargin
-	case t.with(t.damage.column, rows) == nil && t.Number("trials", 0) >= usualTrials:
+	case t.rowsWith(t.damage.column, rows) == nil && t.Number("trials", 0) >= usualTrials:
 		return sentence("with an expiry check, %s, at any margin.", t.noDamage()), cost
 	case !slices.ContainsFunc(rows, differs):
 		return t.tooFew("show whether a margin reduces the damage"), cost
 	case clean >= 0:
-		return sentence("a margin of %s lets no damage through in %s.", margin(sorted[clean]), t.these()),
+		return sentence("a margin of %s lets no damage through in %s.", margin(sorted[clean]), t.theseTrials()),
 			sentence("it aborts %s of the writes. More trials may find some damage.", aborted(sorted[clean]))
 	case t.abortsAll(wide):
 		return "Only a margin that aborts every write stops all the damage.", cost

@@ -36,18 +36,18 @@ func Rare(f frame.Frame, answer views.RareAnswer, setup Setup) *document.Brief {
 
 // rareRates returns the table of yearly rates and its glossary. Only the first kind of damage has intervals.
 func (t table) rareRates(answer views.RareAnswer, axes []string) []document.Block {
-	listing := t.labelled(axes)
+	listing := t.labelListing(axes)
 	listing.Keep = []int{answer.Row}
-	addColumn(listing, document.Column{Head: "aborted", Optional: true}, t.Having(),
+	addColumn(listing, document.Column{Head: "aborted", Optional: true}, t.RowsWhere(),
 		func(i int) document.Cell { return document.Cell{Text: percent(t.Number("abort_pct", i))} })
 	var meanings []string
 	for n, k := range answer.Harms {
 		listing.Columns = append(listing.Columns,
-			document.Column{Head: twoLines(colname.InLease(k.String())) + "\nper year"})
+			document.Column{Head: breakInTwo(colname.InLease(k.String())) + "\nper year"})
 		if n == 0 {
 			listing.Columns = append(listing.Columns, document.Column{Head: "95 %", Optional: true})
 		}
-		rates := sliceutil.Map(t.Having(), func(i int) fencekit.RareRate {
+		rates := sliceutil.Map(t.RowsWhere(), func(i int) fencekit.RareRate {
 			return fencekit.ReadRareRate(t.Frame, k, i)
 		})
 		write := ratetext.Number

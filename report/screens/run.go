@@ -36,7 +36,7 @@ func (v Verdicts) all() []audit.Verdict {
 	return sliceutil.Map(v.Expected, func(e scenario.Expected) audit.Verdict { return e.Verdict })
 }
 
-func (v Verdicts) with(outcome audit.Outcome) []scenario.Expected {
+func (v Verdicts) withOutcome(outcome audit.Outcome) []scenario.Expected {
 	return sliceutil.Where(v.Expected, func(e scenario.Expected) bool { return e.Verdict.Outcome == outcome })
 }
 
@@ -65,7 +65,7 @@ func (v Verdicts) lines(explained int) (lines document.Prose) {
 		{audit.OK, "Holds:    ", display.Green, 0},
 	} {
 		var texts, others []string
-		for i, e := range v.with(kind.outcome) {
+		for i, e := range v.withOutcome(kind.outcome) {
 			name := `"` + label.Rule(e.Verdict.Property) + `"`
 			if i >= kind.explained {
 				others = append(others, name)

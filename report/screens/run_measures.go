@@ -51,7 +51,7 @@ func measureListing(measures []Measure) *document.Listing {
 	for _, m := range measures {
 		value := views.Short(m.value)
 		if slices.Contains(strings.Split(m.name, "_"), "ms") {
-			value = fromMillis(m.value)
+			value = formatMillis(m.value)
 		}
 		l.Rows = append(l.Rows, []document.Cell{{Text: value, Style: display.Bold}, {Text: m.label}})
 	}

@@ -23,7 +23,7 @@ import (
 	"fence/report/views"
 )
 
-// Setup holds what the screen of a lease experiment needs beside its table.
+// Setup holds the inputs that the screen of a lease experiment needs besides its table.
 type Setup struct {
 	Params *lease.Params
 	// Usual reports whether the parameters are the published ones, so that a suggested command needs no flags.
@@ -45,7 +45,7 @@ func Of(screen Screen, f frame.Frame, setup Setup) *document.Brief {
 	b.Ran = cmp.Or(setup.Ran, f.Caption())
 	if t.Has("sent") && t.Sum("sent")+t.Sum("aborted") == 0 {
 		b.Answer, b.Detail = "No client attempts a write, so the trials show nothing.", "Try a longer --horizon."
-	} else if text := views.Unmeasured(f); text != "" {
+	} else if text := views.UnmeasuredAnswer(f); text != "" {
 		b.Answer, b.Detail = text, ""
 	}
 	return b
@@ -91,7 +91,8 @@ func tableOf(f frame.Frame) table {
 		t.damage = overwritten
 	}
 	if t.Has(lost.column) {
-		if n := len(t.with(lost.column, t.Having())); n > 0 && n >= len(t.with(t.damage.column, t.Having())) {
+		if n := len(t.rowsWith(lost.column, t.RowsWhere())); n > 0 &&
+			n >= len(t.rowsWith(t.damage.column, t.RowsWhere())) {
 			t.damage = lost
 		}
 	}
@@ -103,16 +104,16 @@ func (t table) abortsAll(row int) bool {
 	return t.Number("sent", row) == 0 && t.Number("aborted", row) > 0
 }
 
-// with returns those of some rows in which a column is above zero.
-func (t table) with(column string, rows []int) []int {
+// rowsWith returns those of some rows in which a column is above zero.
+func (t table) rowsWith(column string, rows []int) []int {
 	return sliceutil.Where(rows, func(i int) bool { return t.Number(column, i) > 0 })
 }
 
 // count returns the damage in a row.
 func (t table) count(row int) float64 { return t.Number(t.damage.column, row) }
 
-// writesThat returns a clause such as "3 writes destroy newer work".
-func (t table) writesThat(row int) string {
+// describeWrites returns a clause such as "3 writes destroy newer work".
+func (t table) describeWrites(row int) string {
 	n := t.count(row)
 	return frame.Counted(int64(n), "write") + " " + conjugate(t.damage.verb, n != 1) + " " + t.damage.object
 }
@@ -125,8 +126,8 @@ func (t table) isClean(row int) bool {
 // noDamage returns a clause such as "no write destroys newer work in these 150 trials", for a table without damage.
 func (t table) noDamage() string {
 	isMeasured := func(row int) bool { return !t.IsExact(t.damage.column, row) || !t.IsExact(overwritten.column, row) }
-	if slices.ContainsFunc(t.Having(), isMeasured) {
-		return "no write " + t.damage.does() + " in " + t.these()
+	if slices.ContainsFunc(t.RowsWhere(), isMeasured) {
+		return "no write " + t.damage.does() + " in " + t.theseTrials()
 	}
 	return "by construction, no write can " + t.damage.verb + " " + t.damage.object
 }
@@ -147,8 +148,8 @@ func (t table) exceeds(column string, row, other int) bool {
 // trials returns a phrase such as "150 trials".
 func (t table) trials() string { return frame.Counted(int64(t.Number("trials", 0)), "trial") }
 
-// these returns a phrase such as "these 150 trials".
-func (t table) these() string {
+// theseTrials returns a phrase such as "these 150 trials".
+func (t table) theseTrials() string {
 	if t.Number("trials", 0) == 1 {
 		return "this trial"
 	}
@@ -161,7 +162,7 @@ const usualTrials = 150
 // lacksRecordedTime reports whether a recording, and not the number of trials, makes the damage uncertain.
 func (t table) lacksRecordedTime() bool {
 	isTooShort := func(row int) bool { return evidence.HasShortRecording(t.Frame, t.damage.column, row) }
-	return slices.ContainsFunc(t.Having(), isTooShort)
+	return slices.ContainsFunc(t.RowsWhere(), isTooShort)
 }
 
 // tooFew returns a sentence such as "10 trials are too few to …".
@@ -180,7 +181,7 @@ func (t table) posture(row int) lease.Posture { return lease.PostureNamed(t.Plai
 
 // postureNames returns the postures in the order of their first rows.
 func (t table) postureNames() []string {
-	return sliceutil.Distinct(sliceutil.Map(t.Having(), func(i int) string { return t.Plain("posture", i) }))
+	return sliceutil.Distinct(sliceutil.Map(t.RowsWhere(), func(i int) string { return t.Plain("posture", i) }))
 }
 
 // isFenced reports whether a posture's store refuses any write.
@@ -255,8 +256,8 @@ func (t table) countCell(column string, row int, style display.Style) document.C
 
 const unlockedMeans = "An unlocked write is one that arrives after its lease has ended."
 
-// fitting returns the first sentence that fits on a line, or else the last one.
-func fitting(sentences ...string) string {
+// firstThatFits returns the first sentence that fits on a line, or else the last one.
+func firstThatFits(sentences ...string) string {
 	for _, s := range sentences {
 		if display.Width(s) <= document.BriefWidth {
 			return s

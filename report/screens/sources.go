@@ -18,7 +18,7 @@ import (
 func Sources(f frame.Frame, _ Setup) *document.Brief {
 	t := tableOf(f)
 	names := t.postureNames()
-	rows := t.Having("posture", names[max(0, slices.Index(names, lease.Unprotected.Name))])
+	rows := t.RowsWhere("posture", names[max(0, slices.Index(names, lease.Unprotected.Name))])
 	none, all, alone := rows[0], rows[len(rows)-1], rows[1:len(rows)-1]
 	slices.SortStableFunc(alone, func(i, j int) int {
 		return cmp.Or(cmp.Compare(t.count(j), t.count(i)),
@@ -41,7 +41,7 @@ func Sources(f frame.Frame, _ Setup) *document.Brief {
 	for _, i := range slices.Concat(alone, []int{none, all}) {
 		cells := []document.Cell{t.cell("sources", i)}
 		for g := range groups {
-			for _, k := range t.Having("sources", t.Plain("sources", i)) {
+			for _, k := range t.RowsWhere("sources", t.Plain("sources", i)) {
 				cells = append(cells, t.countCell(columns[g], k, styles[g]))
 			}
 		}
@@ -62,8 +62,8 @@ func (t table) sourcesAnswer(none int, alone []int) (answer, detail string) {
 	if p := t.posture(none); p != lease.Unprotected {
 		under = "with " + p.Phrase() + ", "
 	}
-	harmful := t.with(t.damage.column, alone)
-	late := slices.DeleteFunc(t.with("unlocked_applied", alone), func(i int) bool {
+	harmful := t.rowsWith(t.damage.column, alone)
+	late := slices.DeleteFunc(t.rowsWith("unlocked_applied", alone), func(i int) bool {
 		hasOtherCause := t.Number("unlocked_applied", none) > 0 && !t.exceeds("unlocked_applied", i, none)
 		return t.count(i) > 0 || hasOtherCause
 	})
@@ -74,15 +74,16 @@ func (t table) sourcesAnswer(none int, alone []int) (answer, detail string) {
 	}
 	switch {
 	case t.count(none) > 0:
-		return sentence("%s%s %s even without these faults.", under, t.damage.happens(), views.Often(t.count(none))), ""
+		return sentence("%s%s %s even without these faults.", under, t.damage.happens(),
+			views.FormatTimes(t.count(none))), ""
 	case harmful == nil:
-		return sentence("%sno fault %s on its own in %s.", under, t.damage.does(), t.these()), detail
+		return sentence("%sno fault %s on its own in %s.", under, t.damage.does(), t.theseTrials()), detail
 	}
 	faults, plural := t.faults(harmful)
 	if !t.exceeds(t.damage.column, harmful[0], none) {
 		worst, _ := t.faults(harmful[:1])
 		return t.tooFew("tell which faults cause the damage"), sentence("%s%s %s with %s alone.", under,
-			t.damage.happens(), views.Often(t.count(harmful[0])), worst)
+			t.damage.happens(), views.FormatTimes(t.count(harmful[0])), worst)
 	}
 	return sentence("%swhen each fault is tested alone, only %s %s %s.", under, faults,
 		conjugate(t.damage.verb, plural), t.damage.object), detail

@@ -27,7 +27,7 @@ type TableAnswer func(*views.View) string
 func Table(answer string, f frame.Frame) *document.Brief {
 	caption := textutil.Paragraph(f.Caption())
 	b := &document.Brief{Answer: cmp.Or(answer, caption), Ran: trace.Program,
-		Body: []document.Block{listingOf(views.Labelled(f))}, More: "--all shows every row."}
+		Body: []document.Block{listingOf(views.LabelColumns(f))}, More: "--all shows every row."}
 	if answer != "" {
 		b.Detail = caption
 	}
@@ -138,7 +138,7 @@ func LatticeAnswer(v *views.View) string {
 
 // GraphAnswer counts the edges of a log's graphs.
 func GraphAnswer(v *views.View) string {
-	titles := sliceutil.Distinct(sliceutil.Map(v.Having(), func(i int) string { return v.Plain("graph", i) }))
+	titles := sliceutil.Distinct(sliceutil.Map(v.RowsWhere(), func(i int) string { return v.Plain("graph", i) }))
 	if len(titles) > 1 {
 		return sentence("The %d graphs have %s in total.", len(titles), frame.Counted(v.Rows(), "edge"))
 	}
@@ -147,14 +147,14 @@ func GraphAnswer(v *views.View) string {
 
 // PromisesAnswer says how many promises are kept by ordering messages by their timestamps.
 func PromisesAnswer(v *views.View) string {
-	kept := len(v.Having("by", "timestamps", "kept", "yes"))
-	return sentence("Ordering messages by timestamp satisfies %s of the %d rules.", views.Some(float64(kept)),
-		len(v.Having("by", "timestamps")))
+	kept := len(v.RowsWhere("by", "timestamps", "kept", "yes"))
+	return sentence("Ordering messages by timestamp satisfies %s of the %d rules.", views.FormatCount(float64(kept)),
+		len(v.RowsWhere("by", "timestamps")))
 }
 
 // CrashesAnswer says whether recovery is atomic after every crash.
 func CrashesAnswer(v *views.View) string {
-	if broken := len(v.Having("atomic", "no")); broken > 0 {
+	if broken := len(v.RowsWhere("atomic", "no")); broken > 0 {
 		return sentence("Recovery is not atomic after %d of the %s.", broken, frame.Counted(v.Rows(), "crash point"))
 	}
 	return "Recovery is atomic at every crash point: it restores all changes or none."

@@ -25,17 +25,17 @@ func Trials(f frame.Frame, counter string, total int) *document.Brief {
 	counter = cmp.Or(counter, t.damage.column)
 	seeds := frame.Must(f.Column("seed"))
 	listing := &document.Listing{Requested: true, Rows: make([][]document.Cell, t.Rows())}
-	addColumn(listing, document.Column{Head: "seed"}, t.Having(),
+	addColumn(listing, document.Column{Head: "seed"}, t.RowsWhere(),
 		func(i int) document.Cell { return document.Cell{Text: seeds.Text(i)} })
-	addColumn(listing, document.Column{Head: "posture", Left: true}, t.Having(), t.postureCell)
+	addColumn(listing, document.Column{Head: "posture", Left: true}, t.RowsWhere(), t.postureCell)
 	for _, column := range sliceutil.Distinct([]string{"attempts", "aborted", "refused", "unlocked_applied",
 		t.damage.column, counter}) {
 		style := display.Style(0)
 		if column == counter {
 			style = display.Bold
 		}
-		addColumn(listing, document.Column{Head: twoLines(colname.InLease(column)), Optional: column != counter},
-			t.Having(),
+		addColumn(listing, document.Column{Head: breakInTwo(colname.InLease(column)), Optional: column != counter},
+			t.RowsWhere(),
 			func(i int) document.Cell { return t.countCell(column, i, style) })
 	}
 	b := &document.Brief{Body: []document.Block{listing}, Ran: f.Caption(),
@@ -65,7 +65,7 @@ func TrialAnswer(counts lease.Counts, posture lease.Posture) string {
 		{lease.UnlockedApplied, "an unlocked write is applied"},
 	} {
 		if n := counts[event.counter]; n > 0 {
-			return with + event.happens + " " + views.Often(float64(n)) + "."
+			return with + event.happens + " " + views.FormatTimes(float64(n)) + "."
 		}
 	}
 	return with + "no unlocked write is applied."

@@ -12,8 +12,8 @@ import (
 	"fence/internal/textutil"
 )
 
-// Often writes how often something happened.
-func Often(n float64) string {
+// FormatTimes returns a count as "never", "once", "twice" or "3 times".
+func FormatTimes(n float64) string {
 	if n < 3 {
 		return []string{"never", "once", "twice"}[int(n)]
 	}
@@ -27,9 +27,9 @@ func (v *View) RepeatsTokens() bool {
 	return has && !slices.Equal(v.Numbers("newer_overwritten"), v.Numbers("work_destroyed"))
 }
 
-// Unmeasured returns a sentence if so many holds outlasted the runs of plain trials that a row has no estimate of
+// UnmeasuredAnswer returns a sentence if so many holds outlasted the runs of plain trials that a row has no estimate of
 // destroyed work. Otherwise it returns "".
-func Unmeasured(f frame.Frame) string {
+func UnmeasuredAnswer(f frame.Frame) string {
 	v := Of(f)
 	if v.ints["grants"] == nil || !slices.ContainsFunc(v.floats["work_destroyed_per_trial"], math.IsNaN) {
 		return ""
@@ -38,7 +38,8 @@ func Unmeasured(f frame.Frame) string {
 		"they end. Use a longer --horizon."
 }
 
-// VerdictAnswer says what became of some rules or expectations, as the noun has it. It begins with where they were judged.
+// VerdictAnswer returns a sentence that counts the verdicts on some rules or expectations, and names those that do not
+// hold. It begins with where, and calls them by noun.
 func VerdictAnswer(where, noun string, all []audit.Verdict) string {
 	return verdictCounts(where, noun, all, true)
 }

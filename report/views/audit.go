@@ -21,7 +21,7 @@ func AuditAnswer(s *audit.Story) (answer, detail string) {
 	verdicts := s.Report.Verdicts
 	held := sliceutil.Count(verdicts, func(v audit.Verdict) bool { return v.Outcome == audit.OK })
 	switch summary := &s.Digest; {
-	case Unjudged(s.Log(), &s.Report):
+	case IsUnjudged(s.Log(), &s.Report):
 		return "No rule applies to any event of this log, so nothing was checked.", ""
 	case len(s.Cases) > 0:
 		return summary.Answer, summary.Detail

@@ -45,7 +45,7 @@ func DamageColumns(f frame.Frame) []string {
 	return columns
 }
 
-// Race tells a race of a schedule, beside the same one with a fence where the posture has none.
+// Race draws a race of a schedule. If the posture has no fence, it adds the same race with one.
 func Race(s *lease.Schedule, p lease.Posture, race plots.Race) (*plots.Figure, error) {
 	runs, err := RaceLogs(s, p)
 	if err != nil {
@@ -133,10 +133,11 @@ func RaceLogs(s *lease.Schedule, p lease.Posture) ([]*trace.Log, error) {
 	return runs, nil
 }
 
-// Pareto draws what margins cost against what they leave.
+// Pareto draws the aborted writes against the remaining damage, by margin.
 func Pareto(f frame.Frame) (*plots.Figure, error) {
 	return plots.Pareto{Title: "Aborted writes and remaining damage, by margin"}.Figure(f)
 }
 
-// DialTrials are so many that the intervals are narrower than what the curve shows. They take half a second.
+// DialTrials is the number of trials at which the intervals are narrower than the changes along the curve of margins.
+// They take half a second.
 const DialTrials = 20_000

@@ -16,30 +16,30 @@ import (
 const hungMeaning = `The column "hung" counts runs in which a process waits forever. ` +
 	"Costs and speeds leave those runs out, but counts of failures include them"
 
-// Costs shows the measures that are not the same nothing in every row, each with its formula where there is one.
-// With differences, each is followed by its paired difference to the baseline.
+// Costs returns the table of a family's measures, each with its formula if it has one. It omits those that are 0 in
+// every row. With differences, each is followed by its paired difference to the baseline.
 func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Table {
 	v := Of(rows)
 	var figures []figure
 	for _, r := range f.Rules {
 		if r.Column != "" {
-			figures = append(figures, exact(r.Column))
+			figures = append(figures, exactFigure(r.Column))
 		}
 	}
 	var meanings []string
 	var zeros []protocol.Measure
-	if v.some("violated_pct") {
-		figures = append(figures, figureOf("violated", (*View).violated))
+	if v.hasPositive("violated_pct") {
+		figures = append(figures, figureOf("violated", (*View).formatViolated))
 		meanings = append(meanings,
 			"The column \"violated\" counts the runs that violate a guaranteed rule, out of the runs with a verdict")
 	}
-	if v.some("unfinished_runs") {
-		figures = append(figures, plainly("unfinished_runs").as("unfinished"))
+	if v.hasPositive("unfinished_runs") {
+		figures = append(figures, plainFigure("unfinished_runs").as("unfinished"))
 		meanings = append(meanings,
 			"The column \"unfinished\" counts the runs that did not end. The means leave those runs out")
 	}
 	figures = append(figures, v.leaderCounts()...)
-	hangs := v.some("hung_runs")
+	hangs := v.hasPositive("hung_runs")
 	if hangs {
 		meanings = append(meanings, hungMeaning)
 	}
@@ -51,19 +51,19 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 	}
 	for _, m := range measures {
 		label := v.Label(m.Name) // with its unit, which no cell has
-		if !v.some(m.Name) {
+		if !v.hasPositive(m.Name) {
 			if slices.Contains(v.floats[m.Name], 0) {
 				zeros = append(zeros, m)
 			}
 			continue
 		}
-		figures = append(figures, figureOf(m.Name, (*View).mean).as(label),
-			exact(m.Name+"_formula").as("formula").where(m.Name+"_formula"))
+		figures = append(figures, figureOf(m.Name, (*View).formatMean).as(label),
+			exactFigure(m.Name+"_formula").as("formula").where(m.Name+"_formula"))
 		if m.Over != "" {
-			figures = append(figures, plainly(m.Over))
+			figures = append(figures, plainFigure(m.Over))
 		}
 		if differences {
-			figures = append(figures, figureOf(m.Name+"_diff", (*View).share).as(v.Label(m.Name+"_diff")))
+			figures = append(figures, figureOf(m.Name+"_diff", (*View).formatShare).as(v.Label(m.Name+"_diff")))
 		}
 		// A footnote that only repeats its heading, with or without the unit, is omitted.
 		if meaning := MeasureLabel(f.Name, m); !strings.HasPrefix(label, meaning) {
@@ -76,9 +76,9 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 	if differences {
 		meanings = append(meanings, "A difference is the change from the baseline, measured on the same seeds")
 	}
-	labels := sliceutil.Map(SettingsOf(f, rows), exact)
+	labels := sliceutil.Map(SettingsOf(f, rows), exactFigure)
 	if hangs { // as a label, so that each part of a wide table has it
-		labels = append(labels, figureOf("hung", (*View).hung))
+		labels = append(labels, figureOf("hung", (*View).formatHung))
 	}
 	s := v.table(labels, figures)
 	s.Notes = costNotes(f, zeros, leading != nil)
@@ -90,21 +90,21 @@ func Costs(f *protocol.Family, rows frame.Frame, differences bool) *document.Tab
 
 // leaderCounts returns the counts of runs without a leader and of unusual takeovers, unless they are 0.
 func (v *View) leaderCounts() []figure {
-	counts := sliceutil.Where([]string{"no_leader_runs", "waited_takeovers", "unfinished_takeovers"}, v.some)
-	return sliceutil.Map(counts, func(name string) figure { return plainly(name).as(v.Label(name)) })
+	counts := sliceutil.Where([]string{"no_leader_runs", "waited_takeovers", "unfinished_takeovers"}, v.hasPositive)
+	return sliceutil.Map(counts, func(name string) figure { return plainFigure(name).as(v.Label(name)) })
 }
 
 // Details shows some columns of a table with a row for each run, takeover or step of time.
 func Details(rows frame.Frame, labels, results []string) *document.Table {
 	v := Of(rows)
-	return v.table(sliceutil.Map(labels, exact), sliceutil.Map(results, func(name string) figure {
+	return v.table(sliceutil.Map(labels, exactFigure), sliceutil.Map(results, func(name string) figure {
 		if v.floats[name+"_low"] != nil {
-			return figureOf(name, (*View).mean).as(v.Label(name))
+			return figureOf(name, (*View).formatMean).as(v.Label(name))
 		}
 		if strings.HasSuffix(name, "_s") { // single times are exact, so they keep their milliseconds
 			return figureOf(name, (*View).milliseconds).as(v.Label(name))
 		}
-		return plainly(name).as(v.Label(name))
+		return plainFigure(name).as(v.Label(name))
 	}))
 }
 
@@ -151,17 +151,18 @@ func MeasuresIn(f *protocol.Family, rows frame.Frame) []protocol.Measure {
 func LeadMeasures(f *protocol.Family, rows frame.Frame) []protocol.Measure {
 	measures := MeasuresIn(f, rows)
 	return sliceutil.Where(measures, func(m protocol.Measure) bool {
-		isAdded := m.OnlyWith != "" || m.Name == "refused" && Of(rows).some(m.Name)
+		isAdded := m.OnlyWith != "" || m.Name == "refused" && Of(rows).hasPositive(m.Name)
 		return m.Needs != "" || measures[0].Needs != "" && isAdded
 	})
 }
 
-func (v *View) hung(_ string, i int) string {
+func (v *View) formatHung(_ string, i int) string {
 	return fmt.Sprintf("%d of %d", v.ints["hung_runs"][i], v.ints["runs"][i])
 }
 
-// violated says how many runs broke a promise. A share alone would hide how few may tell.
-func (v *View) violated(_ string, i int) string {
+// formatViolated returns how many runs violated a guarantee, out of those with a verdict. A share alone would hide how
+// few may tell.
+func (v *View) formatViolated(_ string, i int) string {
 	told := v.ints["runs"][i] - v.ints["undecided_runs"][i]
 	if told == 0 {
 		return "-"
@@ -169,7 +170,7 @@ func (v *View) violated(_ string, i int) string {
 	return fmt.Sprintf("%.0f of %d", v.floats["violated_pct"][i]/100*float64(told), told)
 }
 
-// SettingsOf names the columns that say what a row is about. The first is the algorithm.
+// SettingsOf returns the names of the columns that identify a row. The first is the algorithm.
 func SettingsOf(f *protocol.Family, rows frame.Frame) []string {
 	names := rows.Columns()
 	first := slices.Index(names, MeasuresIn(f, rows)[0].Name)

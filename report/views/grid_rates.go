@@ -11,8 +11,8 @@ import (
 	"fence/report/document"
 )
 
-// GridRates is the table of a grid with a baseline or a precision. It shows rates and not sums, because rows may differ
-// in their number of trials. The rates are those that f displays. If differences is true, each rate per trial is
+// GridRates returns the table of a grid with a baseline or a precision. It shows rates and not sums, because rows may
+// differ in their number of trials. The rates are those that f displays. If differences is true, each rate per trial is
 // followed by its difference to the baseline.
 func GridRates(f frame.Frame, axes []string, differences bool) *document.Table {
 	has := f.Has
@@ -26,19 +26,19 @@ func GridRates(f frame.Frame, axes []string, differences bool) *document.Table {
 	}
 	var figures []figure
 	if has("precise") {
-		figures = append(figures, plainly("trials"))
+		figures = append(figures, plainFigure("trials"))
 		if slices.Contains(f.Shown(), "trials_paired") {
-			figures = append(figures, optional(f, "trials_paired"))
+			figures = append(figures, optionalFigure(f, "trials_paired"))
 		}
-		figures = append(figures, optional(f, "precise"))
+		figures = append(figures, optionalFigure(f, "precise"))
 	}
 	for _, name := range sliceutil.Where(sliceutil.Distinct(names), has) {
 		if name != "abort_pct" {
 			figures = append(figures, figureOf(name, (*View).rate))
 		}
 	}
-	s := list(strings.Join(axes, " ")+" posture", append(figures, shared("abort_pct"))...)(f)
-	s.Legend = legend([]figure{plainly("work_destroyed")})
+	s := list(strings.Join(axes, " ")+" posture", append(figures, shareFigure("abort_pct"))...)(f)
+	s.Legend = legend([]figure{plainFigure("work_destroyed")})
 	note := "Brackets show 95 % confidence intervals."
 	compared := sliceutil.Where(names, func(name string) bool { return strings.HasSuffix(name, "_diff") })
 	hasOtherUnit := func(name string) bool { return !has(strings.TrimSuffix(name, "_diff") + "_per_trial") }
@@ -51,8 +51,8 @@ func GridRates(f frame.Frame, axes []string, differences bool) *document.Table {
 	return s
 }
 
-// optional is like plainly, but writes a dash where the column of f is missing.
-func optional(f frame.Frame, name string) figure {
+// optionalFigure is like plainFigure, but writes a dash where the column of f is missing.
+func optionalFigure(f frame.Frame, name string) figure {
 	column := frame.Must(f.Column(name))
 	return figureOf(name, func(v *View, name string, i int) string {
 		if column.Missing(i) {

@@ -14,15 +14,15 @@ import (
 	"fence/plots"
 )
 
-// Heat is the picture of one figure of a grid.
+// Heat draws one result column of a grid.
 type Heat struct {
 	Column string
 	Log    bool     // shades are on a logarithmic scale
 	Axes   []string // the columns of the parameters that vary, in their order; a map takes two or more
 }
 
-// Figure draws a frame as pictures: a map for each posture and each combination of the axes before the last two; of one
-// axis alone a curve, or a map over it and the postures where it is not one of numbers.
+// Figure draws a heat map for each posture and each combination of the axes before the last two. For a single axis it
+// draws curves, or a heat map over that axis and the postures if it is not numeric.
 func (h Heat) Figure(f frame.Frame) (*plots.Figure, error) {
 	figure, err := h.figure(f)
 	if err == nil && fencekit.HasRareRates(f) {
@@ -47,7 +47,7 @@ func (h Heat) LimitsNote(f frame.Frame) string {
 func (h Heat) figure(f frame.Frame) (*plots.Figure, error) {
 	n := len(h.Axes)
 	if n == 1 {
-		return h.single(f)
+		return h.drawOneAxis(f)
 	}
 	facets := append(h.Axes[:n-2:n-2], "posture")
 	groups, err := f.GroupBy(facets...)
@@ -57,7 +57,7 @@ func (h Heat) figure(f frame.Frame) (*plots.Figure, error) {
 	shared := Of(f).Numbers(h.Column)
 	var maps []*plots.Figure
 	for _, g := range groups.All() {
-		one := h.over(h.Axes[n-1], h.Axes[n-2], facetTitle(g, facets))
+		one := h.heatmap(h.Axes[n-1], h.Axes[n-2], facetTitle(g, facets))
 		one.Shared = shared
 		figure, err := ForPaper(one.Figure(g))
 		if err != nil {
@@ -82,8 +82,8 @@ func (h Heat) figure(f frame.Frame) (*plots.Figure, error) {
 	return all, nil
 }
 
-// single draws one axis.
-func (h Heat) single(f frame.Frame) (*plots.Figure, error) {
+// drawOneAxis draws one axis.
+func (h Heat) drawOneAxis(f frame.Frame) (*plots.Figure, error) {
 	c, err := f.Column(h.Axes[0])
 	if err != nil {
 		return nil, err
@@ -91,21 +91,21 @@ func (h Heat) single(f frame.Frame) (*plots.Figure, error) {
 	if c.Kind() == frame.Float || c.Kind() == frame.Int {
 		return h.curve(f)
 	}
-	return ForPaper(h.over(h.Axes[0], "posture", h.title(f, h.Axes[0], "posture")).Figure(f))
+	return ForPaper(h.heatmap(h.Axes[0], "posture", h.title(f, h.Axes[0], "posture")).Figure(f))
 }
 
-// title says which figure is mapped, and over what.
+// title returns a title that names the result and the two axes.
 func (h Heat) title(f frame.Frame, x, y string) string {
 	c, _ := f.Column(h.Column) // the chart reports an unknown column
 	return c.ReadableHeading().Over(f).Title() + " by " + inWords(f, x) + " and " + inWords(f, y)
 }
 
-// over is a map of the figure over two columns.
-func (h Heat) over(x, y, title string) plots.Heatmap {
+// heatmap returns the heat map of the result over two columns.
+func (h Heat) heatmap(x, y, title string) plots.Heatmap {
 	return plots.Heatmap{X: x, Y: y, Value: h.Column, Log: h.Log, Title: title}
 }
 
-// facetTitle says which of the maps one is.
+// facetTitle returns the title of one heat map: the values of its facets.
 func facetTitle(f frame.Frame, facets []string) string {
 	return strings.Join(sliceutil.Map(facets, func(name string) string {
 		return strings.TrimPrefix(strings.ReplaceAll(name, "_", " ")+" ", "posture ") + Of(f).Plain(name, 0)

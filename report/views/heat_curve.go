@@ -48,7 +48,7 @@ func withLimitsOfTotal(f frame.Frame, column string) (frame.Frame, error) {
 		return f, nil
 	}
 	for _, limit := range []string{"_low", "_high"} {
-		totals := sliceutil.Map(v.Having(), func(row int) float64 {
+		totals := sliceutil.Map(v.RowsWhere(), func(row int) float64 {
 			return v.Number(column+"_per_trial"+limit, row) * v.Number("trials", row)
 		})
 		for row, total := range v.Numbers(column) { // rounding must not put a limit on the wrong side
@@ -86,7 +86,7 @@ func (h Heat) curveTitle(v *View) string {
 		return withoutTrend
 	}
 	for _, posture := range names {
-		rows := v.Having("posture", posture)
+		rows := v.RowsWhere("posture", posture)
 		if trend := h.trend(v, rows); trend != "" && !fencekit.HasRareRates(v.Frame) {
 			return title + ": " + trend + unit + " with " + lease.PostureNamed(posture).Phrase()
 		}

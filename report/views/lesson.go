@@ -17,7 +17,7 @@ import (
 	"fence/report/document"
 )
 
-// Lesson tells a solution: its point, what is given, a line for each step, and what it comes to.
+// Lesson returns the document of a solution: its answer, the instance, a line for each step, and the results.
 func Lesson(s *lesson.Solution) *document.Document {
 	d := document.Of(document.Heading(s.Answer), document.Lines(sliceutil.Map(s.Unexpected, notAsExpected)),
 		document.Notes(LessonGiven(s)))
@@ -29,7 +29,7 @@ func Lesson(s *lesson.Solution) *document.Document {
 	return d
 }
 
-// Exercise tells what a lesson gives and asks, and nothing of its solution.
+// Exercise returns the document of a lesson's instance and question, without its solution.
 func Exercise(s *lesson.Solution) *document.Document {
 	d := document.Of(document.Heading(s.Exercise.Title), document.Notes(LessonGiven(s)))
 	d.Add(StepRows(s.Exercise)...)
@@ -71,7 +71,7 @@ func LessonGiven(s *lesson.Solution) []string {
 	return append([]string{s.About, instance}, notes...)
 }
 
-// LessonResults tells the outcome, the rules and the cost.
+// LessonResults returns the lines on the outcome, the rules and the cost.
 func LessonResults(s *lesson.Solution) []string {
 	lines := sliceutil.Map(s.Outcome, func(f protocol.Fact) string { return label.FactText(f.Name, f.Value) })
 	var kept []string

@@ -12,7 +12,7 @@ import (
 	"fence/internal/textutil"
 )
 
-// AuditNotes says what of a log was passed over, and what the rules assumed; mostly there is nothing to say.
+// AuditNotes returns the notes on the ignored events of a log and on the assumptions of its rules. Most logs have none.
 func AuditNotes(l *trace.Log, r *audit.Report) []string {
 	var notes, words []string
 	passed := 0
@@ -26,13 +26,13 @@ func AuditNotes(l *trace.Log, r *audit.Report) []string {
 	}
 	for _, x := range r.Remarks {
 		notes = append(notes, fmt.Sprintf("Fence made this assumption for %s: %s.",
-			places(l, x.Count, x.First), x.Sentence))
+			describePlaces(l, x.Count, x.First), x.Sentence))
 	}
 	notes = append(notes, uncheckedNotes(r)...)
 	if HasRuleFinding(r) {
 		notes = append(notes, OnlyFirstViolation)
 	}
-	if Unjudged(l, r) && slices.ContainsFunc(l.Events, hasMessage) {
+	if IsUnjudged(l, r) && slices.ContainsFunc(l.Events, hasMessage) {
 		notes = append(notes, "this log has messages but no lease events, and names no family. The command "+
 			WhatCausalityDoes+". To check the order of deliveries, "+nameFamily("causal"))
 	}
@@ -97,7 +97,7 @@ func uncheckedNotes(r *audit.Report) []string {
 	})
 }
 
-// WhatCausalityDoes is for a log that no rule judges.
+// WhatCausalityDoes is the hint for a log to which no rule applies.
 const WhatCausalityDoes = "fence causality shows the happens-before order"
 
 func hasMessage(e trace.Event) bool {
@@ -105,8 +105,8 @@ func hasMessage(e trace.Event) bool {
 	return ok
 }
 
-// Unjudged reports whether a log that names no family has no event that a rule reads.
-func Unjudged(l *trace.Log, r *audit.Report) bool {
+// IsUnjudged reports whether a log that names no family has no event that a rule reads.
+func IsUnjudged(l *trace.Log, r *audit.Report) bool {
 	read := len(l.Events)
 	for _, x := range r.Ignored {
 		read -= x.Count
@@ -117,24 +117,26 @@ func Unjudged(l *trace.Log, r *audit.Report) bool {
 	return read == 0 && l.Header.Family == ""
 }
 
-// UnknownKind names a kind of event that no rule knows, says where it stands, and suggests the nearest known one.
+// UnknownKind returns a phrase that names an unknown kind of event, says where it occurs, and suggests the nearest
+// known one.
 func UnknownKind(l *trace.Log, k trace.Kind, count, first int) string {
-	where := places(l, count, first)
+	where := describePlaces(l, count, first)
 	if near := audit.Nearest(k); near != "" {
 		where += "; perhaps " + string(near)
 	}
 	return fmt.Sprintf("%s (%s)", k, where)
 }
 
-// places says where events stand of which only the first is known.
-func places(l *trace.Log, count, first int) string {
+// describePlaces returns a phrase that counts some events and locates the first.
+func describePlaces(l *trace.Log, count, first int) string {
 	if count == 1 {
 		return l.Places(first)
 	}
 	return fmt.Sprintf("%s, the first in %s", textutil.Count(count, "event"), l.Places(first))
 }
 
-// FirstPlaces says where events are. A finding on all holders at once can have thousands.
+// FirstPlaces returns the locations of the first 20 events, and counts the rest. A finding on all holders at once can
+// have thousands.
 func FirstPlaces(l *trace.Log, events []int) string {
 	const most = 20
 	if len(events) <= most {
@@ -143,8 +145,8 @@ func FirstPlaces(l *trace.Log, events []int) string {
 	return fmt.Sprintf("%s and %s more", l.Places(events[:most]...), frame.Grouped(int64(len(events)-most)))
 }
 
-// OfFamily names the families that a log was judged by, unless it is the usual one.
-func OfFamily(l *trace.Log) string {
+// FamilyPhrase returns a phrase that names the families by which a log was judged, or "" for the usual one.
+func FamilyPhrase(l *trace.Log) string {
 	names := audit.FamiliesOf(l)
 	switch {
 	case len(names) > 1:

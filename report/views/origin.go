@@ -16,11 +16,11 @@ import (
 	"fence/plots"
 )
 
-// Beside is what the name of the file with the [Origin] of a file adds to its name.
-const Beside = ".meta.json"
+// MetaSuffix is added to the name of a file to name the file that holds its [Origin].
+const MetaSuffix = ".meta.json"
 
-// Origin says what made a file that cannot say so itself, and what its columns are, so that frame.ReadFile gives back
-// the frame that was written.
+// Origin records how a file was made and what its columns are, for formats that cannot store this. With it,
+// frame.ReadFile returns the frame that was written.
 type Origin struct {
 	Program string  `json:"program"`
 	Command string  `json:"command"`
@@ -33,7 +33,7 @@ type Origin struct {
 	Frame    *frame.Schema   `json:"frame,omitempty"`
 }
 
-// Outcome is what became of an expectation.
+// Outcome is the verdict on an expectation.
 type Outcome struct {
 	Line     int    `json:"line,omitempty"`
 	Expected string `json:"expected"`
@@ -56,13 +56,13 @@ func PostureNames(all []lease.Posture) []string {
 	return sliceutil.Map(all, func(p lease.Posture) string { return p.Name })
 }
 
-// By returns the origin with this program, the command that it was given, and the files that it has read.
-func (from Origin) By(command string, inputs []sweepspec.Input) Origin {
+// WithCommand returns the origin with this program, the command that it was given, and the files that it has read.
+func (from Origin) WithCommand(command string, inputs []sweepspec.Input) Origin {
 	from.Program, from.Command, from.Inputs = trace.Program, command, inputs
 	return from
 }
 
-// File returns the content of the file beside a file of rows.
+// File returns the content of the .meta.json file for a file of rows.
 func (from Origin) File(rows frame.Schema) ([]byte, error) {
 	from.Frame = &rows
 	if from.Caveats == nil {

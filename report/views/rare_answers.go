@@ -34,7 +34,7 @@ func (a RareAnswer) Text() string {
 // answer returns the answer that consists of some sentences about a row. It skips empty ones.
 func (v harmView) answer(sentences []string, row int) RareAnswer {
 	worst, _ := v.worstHarm(row)
-	sentences = slices.DeleteFunc(append(sentences, v.unreached()), func(s string) bool { return s == "" })
+	sentences = slices.DeleteFunc(append(sentences, v.describeUnreached()), func(s string) bool { return s == "" })
 	return RareAnswer{Sentences: sliceutil.Map(sentences, textutil.Capitalize), Row: row,
 		Harms: sliceutil.Distinct(append([]lease.Counter{worst}, v.harms...))}
 }
@@ -50,10 +50,10 @@ func (v harmView) whyImpossible() string {
 	return "the longest faults fit into the lease"
 }
 
-// byPostures says how often a kind of damage happens with each posture, the most frequent first. Postures with the
-// same rate share a sentence.
-func (v harmView) byPostures(k lease.Counter) (sentences []string) {
-	rows := v.Having()
+// describeByPosture says how often a kind of damage happens with each posture, the most frequent first. Postures with
+// the same rate share a sentence.
+func (v harmView) describeByPosture(k lease.Counter) (sentences []string) {
+	rows := v.RowsWhere()
 	slices.SortStableFunc(rows, func(i, j int) int { return compareHarm(v.rate(k, j), v.rate(k, i)) })
 	happens, noun := v.words(k).happens, v.words(k).noun
 	for len(rows) > 0 {
@@ -67,7 +67,7 @@ func (v harmView) byPostures(k lease.Counter) (sentences []string) {
 		case r.IsPrevented():
 			sentences = append(sentences, textutil.Join(names, "and")+" prevent "+noun+".")
 		case r.IsBeyondRecording():
-			sentences = append(sentences, with+happens+" "+r.Often()+".", v.recordedAreHarmless())
+			sentences = append(sentences, with+happens+" "+r.Often()+".", v.harmlessSentence())
 		case r.IsImpossible():
 			sentences = append(sentences, with+"the model rules out "+noun+".",
 				"The reason is that "+v.whyImpossible()+".")
@@ -85,37 +85,37 @@ const trySmallerMargin = "Try a smaller margin or a longer lease."
 // RareCompareAnswer says how often each posture lets each kind of damage through, the worst kind first.
 func RareCompareAnswer(f frame.Frame, params ...*lease.Params) RareAnswer {
 	v := harmsOf(f, params...)
-	harms := v.worstFirst()
-	row := mostDamaged(v.Having(), func(i int) fencekit.RareRate { return v.rate(harms[0], i) })
-	sentences := v.byPostures(harms[0])
+	harms := v.sortHarms()
+	row := findMostDamaged(v.RowsWhere(), func(i int) fencekit.RareRate { return v.rate(harms[0], i) })
+	sentences := v.describeByPosture(harms[0])
 	if v.rate(harms[0], row).IsFirm() {
-		sentences = append(sentences, v.onlyRecorded())
+		sentences = append(sentences, v.onlyRecordedSentence())
 	}
-	if aborting := sliceutil.Where(v.Having(), v.abortsAll); len(aborting) > 0 {
+	if aborting := sliceutil.Where(v.RowsWhere(), v.abortsAll); len(aborting) > 0 {
 		sentences = slices.Insert(sentences, 0, "The expiry check aborts "+v.everyWrite(aborting...)+".",
 			trySmallerMargin)
 	}
 	answer := v.answer(sentences, row)
-	answer.others = slices.Concat(sliceutil.Map(harms[1:], v.byPostures)...)
+	answer.others = slices.Concat(sliceutil.Map(harms[1:], v.describeByPosture)...)
 	return answer
 }
 
 // countRows says in how many rows the damage may be more frequent than once a year. It also returns the rows in which
 // damage can happen. Rows that send nothing do no damage, and are counted apart.
 func (v harmView) countRows() (sentences []string, measured []int) {
-	aborting := sliceutil.Where(v.Having(), v.abortsAll)
+	aborting := sliceutil.Where(v.RowsWhere(), v.abortsAll)
 	aborts := v.everyWrite(aborting...) + " is aborted in "
 	if len(aborting) == v.Rows() {
 		return []string{aborts + "every row.", trySmallerMargin}, nil
 	}
-	sending := slices.DeleteFunc(v.Having(), v.abortsAll)
+	sending := slices.DeleteFunc(v.RowsWhere(), v.abortsAll)
 	count := func(rows []int, is func(fencekit.RareRate) bool) int {
 		return sliceutil.Count(rows, func(i int) bool { return is(v.worstRate(i)) })
 	}
 	measured = sliceutil.Where(sending, func(i int) bool {
 		return !v.worstRate(i).IsPrevented() && !v.worstRate(i).IsImpossible()
 	})
-	rare, unrecorded := count(measured, rarerThanYearly), count(sending, fencekit.RareRate.IsBeyondRecording)
+	rare, unrecorded := count(measured, isRarerThanYearly), count(sending, fencekit.RareRate.IsBeyondRecording)
 	unreached := count(measured, fencekit.RareRate.IsUnreached)
 	subject, total := "damage", fmt.Sprintf(" of %s.", frame.Counted(v.Rows(), "row"))
 	for _, part := range []struct {
@@ -147,7 +147,7 @@ func RareGridAnswer(f frame.Frame, axes []string, params ...*lease.Params) RareA
 	if len(measured) == 0 {
 		return v.answer(sentences, 0)
 	}
-	worst := mostDamaged(measured, v.worstRate)
+	worst := findMostDamaged(measured, v.worstRate)
 	where := sliceutil.Map(axes, func(axis string) string {
 		return colname.InLease(axis) + " " + ParameterText(f, axis, worst)
 	})

@@ -19,7 +19,7 @@ const ifTailsHold = ", if the distributions' tails are accurate"
 
 // highestRate names a kind of harm and its highest rate, for a picture that does not draw it.
 func (v harmView) highestRate(k lease.Counter) string {
-	row := mostDamaged(v.Having(), func(i int) fencekit.RareRate { return v.rate(k, i) })
+	row := findMostDamaged(v.RowsWhere(), func(i int) fencekit.RareRate { return v.rate(k, i) })
 	rate := v.rate(k, row)
 	often := rate.Often()
 	if rate.PerWrite.High == 0 {
@@ -33,7 +33,7 @@ func (v harmView) highestRate(k lease.Counter) string {
 func RareNotDrawn(f frame.Frame, drawn []string) string {
 	v := harmsOf(f)
 	var others []string
-	for _, k := range v.worstFirst() {
+	for _, k := range v.sortHarms() {
 		if !slices.ContainsFunc(drawn, func(column string) bool { return strings.HasPrefix(column, k.String()) }) {
 			others = append(others, v.highestRate(k))
 		}

@@ -39,10 +39,10 @@ func harmsOf(f frame.Frame, params ...*lease.Params) harmView {
 		newer, destroyed := v.rate(lease.NewerOverwritten, i), v.rate(lease.WorkDestroyed, i)
 		return newer.Basis != destroyed.Basis || newer.IsKnown() && newer.PerWrite.High != destroyed.PerWrite.High
 	}
-	if slices.ContainsFunc(v.Having(), differ) {
+	if slices.ContainsFunc(v.RowsWhere(), differ) {
 		v.harms = append(v.harms, lease.NewerOverwritten)
 	}
-	v.harms = append(v.harms, sliceutil.Where([]lease.Counter{lease.SameToken, lease.LostUpdates}, v.possible)...)
+	v.harms = append(v.harms, sliceutil.Where([]lease.Counter{lease.SameToken, lease.LostUpdates}, v.isPossible)...)
 	return v
 }
 
@@ -61,9 +61,9 @@ func (v harmView) rate(k lease.Counter, row int) fencekit.RareRate {
 	return fencekit.ReadRareRate(v.Frame, k, row)
 }
 
-// rarerThanYearly reports whether the upper limit of a rate is at most once a year. It is false for what only a
+// isRarerThanYearly reports whether the upper limit of a rate is at most once a year. It is false for what only a
 // recording rules out, however long that is, and if the trials lack a cause.
-func rarerThanYearly(r fencekit.RareRate) bool {
+func isRarerThanYearly(r fencekit.RareRate) bool {
 	return r.PerYear.High <= 1 && !r.IsBeyondRecording() && !r.IsUnreached()
 }
 
@@ -74,7 +74,7 @@ func compareHarm(a, b fencekit.RareRate) int {
 		switch {
 		case r.IsPrevented():
 			return []float64{0}
-		case rarerThanYearly(r):
+		case isRarerThanYearly(r):
 			return []float64{1, r.PerYear.High}
 		case !r.IsKnown():
 			return []float64{2, math.Inf(1)}
@@ -97,11 +97,11 @@ func (v harmView) worstRate(row int) fencekit.RareRate {
 	return r
 }
 
-// worstFirst returns the kinds of harm, ordered by their worst rows.
-func (v harmView) worstFirst() []lease.Counter {
+// sortHarms returns the kinds of harm, ordered by their worst rows.
+func (v harmView) sortHarms() []lease.Counter {
 	worst := map[lease.Counter]fencekit.RareRate{}
 	for _, k := range v.harms {
-		rates := sliceutil.Map(v.Having(), func(i int) fencekit.RareRate { return v.rate(k, i) })
+		rates := sliceutil.Map(v.RowsWhere(), func(i int) fencekit.RareRate { return v.rate(k, i) })
 		if len(rates) > 0 {
 			worst[k] = slices.MaxFunc(rates, compareHarm)
 		}
@@ -111,8 +111,8 @@ func (v harmView) worstFirst() []lease.Counter {
 	})
 }
 
-// mostDamaged returns the row with the highest rate. Estimates come before upper limits.
-func mostDamaged(rows []int, rate func(row int) fencekit.RareRate) int {
+// findMostDamaged returns the row with the highest rate. Estimates come before upper limits.
+func findMostDamaged(rows []int, rate func(row int) fencekit.RareRate) int {
 	size := func(i int) (estimate, limit float64) {
 		r := rate(i)
 		if r.IsFirm() {
@@ -127,8 +127,8 @@ func mostDamaged(rows []int, rate func(row int) fencekit.RareRate) int {
 	})
 }
 
-// unreached returns the sentence that names the causes which the trials lack, or "" if there are none.
-func (v harmView) unreached() string {
+// describeUnreached returns the sentence that names the causes which the trials lack, or "" if there are none.
+func (v harmView) describeUnreached() string {
 	var causes []string
 	for row := range v.Rows() {
 		for _, k := range v.harms {
@@ -143,8 +143,8 @@ func (v harmView) unreached() string {
 	return "The trials have " + textutil.Join(sliceutil.Distinct(causes), "and") + " to estimate every rate."
 }
 
-// recorded returns what the recordings of the rows hold, such as "pauses", or "" if there are none.
-func (v harmView) recorded() string {
+// listRecorded returns what the recordings of the rows hold, such as "pauses", or "" if there are none.
+func (v harmView) listRecorded() string {
 	var nouns []string
 	for _, p := range v.params {
 		for _, noun := range fencekit.ListRecorded(p) {
@@ -154,15 +154,15 @@ func (v harmView) recorded() string {
 	return textutil.Join(sliceutil.Distinct(nouns), "and")
 }
 
-// onlyRecorded returns the sentence that follows a rate which rests on recordings, or "" if there are none.
-func (v harmView) onlyRecorded() string {
-	if v.recorded() == "" {
+// onlyRecordedSentence returns the sentence that follows a rate which rests on recordings, or "" if there are none.
+func (v harmView) onlyRecordedSentence() string {
+	if v.listRecorded() == "" {
 		return ""
 	}
-	return "The estimate counts only the recorded " + v.recorded() + "."
+	return "The estimate counts only the recorded " + v.listRecorded() + "."
 }
 
-// recordedAreHarmless returns the sentence that follows the upper limit of damage that no recorded fault can cause.
-func (v harmView) recordedAreHarmless() string {
-	return "The recorded " + cmp.Or(v.recorded(), "faults") + " are all too short to cause it."
+// harmlessSentence returns the sentence that follows the upper limit of damage that no recorded fault can cause.
+func (v harmView) harmlessSentence() string {
+	return "The recorded " + cmp.Or(v.listRecorded(), "faults") + " are all too short to cause it."
 }

@@ -23,7 +23,7 @@ import (
 func RareMarginAnswer(f frame.Frame, params ...*lease.Params) RareAnswer {
 	v := harmsOf(f, params...)
 	curves := sliceutil.Map(sliceutil.Distinct(v.texts["posture"]), func(posture string) []int {
-		rows := v.Having("posture", posture)
+		rows := v.RowsWhere("posture", posture)
 		slices.SortFunc(rows, func(i, j int) int { return cmp.Compare(v.margin(i), v.margin(j)) })
 		return rows
 	})
@@ -57,7 +57,7 @@ func (v harmView) marginVerdict(rows []int) (sentences []string, row int) {
 	case !r.IsKnown():
 		return []string{"there are too few trials or writes to give a rate."}, first
 	case all(fencekit.RareRate.IsImpossible) && r.IsBeyondRecording():
-		return []string{"at any margin, damage happens " + r.Often() + ".", v.recordedAreHarmless()}, first
+		return []string{"at any margin, damage happens " + r.Often() + ".", v.harmlessSentence()}, first
 	case all(fencekit.RareRate.IsImpossible):
 		return []string{"at any margin, damage is " + evidence.Impossible + ".",
 			"The reason is that " + v.whyImpossible() + "."}, first
@@ -72,7 +72,7 @@ func (v harmView) marginVerdict(rows []int) (sentences []string, row int) {
 		return []string{aborts, trySmallerMargin}, first
 	}
 	sentences, row = v.yearlyMargin(rows[:useless])
-	if !rarerThanYearly(v.worstRate(row)) {
+	if !isRarerThanYearly(v.worstRate(row)) {
 		sentences = append(sentences, aborts)
 	}
 	return sentences, row
@@ -80,30 +80,31 @@ func (v harmView) marginVerdict(rows []int) (sentences []string, row int) {
 
 // yearlyMargin is like marginVerdict, for rows that send writes.
 func (v harmView) yearlyMargin(rows []int) (sentences []string, row int) {
-	enough := slices.IndexFunc(rows, func(i int) bool { return rarerThanYearly(v.worstRate(i)) })
+	enough := slices.IndexFunc(rows, func(i int) bool { return isRarerThanYearly(v.worstRate(i)) })
 	if enough < 0 {
 		last := rows[len(rows)-1]
 		best := slices.MinFunc(rows, func(i, j int) int {
 			return cmp.Or(cmp.Compare(v.worstRate(i).PerYear.High, v.worstRate(j).PerYear.High), j-i)
 		})
 		if v.worstRate(best).IsUnreached() {
-			return []string{"these trials cannot show which margin is enough.", v.atMargin(best), v.aborts(best)}, best
+			return []string{"these trials cannot show which margin is enough.", v.atMargin(best),
+				v.describeAborts(best)}, best
 		}
 		verdict := "no margin up to " + v.marginText(last) + " is enough to make damage rarer than once a year."
 		isUndecided := func(i int) bool { return !(v.worstRate(i).IsFirm() && v.worstRate(i).PerYear.Low > 1) }
 		if slices.ContainsFunc(rows, isUndecided) {
 			verdict = "at every margin up to " + v.marginText(last) + ", damage may happen more than once a year."
 		}
-		return []string{verdict, v.atMargin(best), v.aborts(best), v.moreTrials(rows)}, best
+		return []string{verdict, v.atMargin(best), v.describeAborts(best), v.suggestMoreTrials(rows)}, best
 	}
 	found := rows[enough]
 	if enough == 0 {
 		return []string{"damage is already rarer than once a year with a margin of " +
 			v.marginText(found) + ".",
-			v.atMargin(found), v.aborts(found)}, found
+			v.atMargin(found), v.describeAborts(found)}, found
 	}
 	return []string{"a margin of " + v.marginText(found) + " makes damage rarer than once a year.",
-		v.aborts(found), v.atMargin(rows[enough-1]), v.moreTrials(rows[:enough])}, found
+		v.describeAborts(found), v.atMargin(rows[enough-1]), v.suggestMoreTrials(rows[:enough])}, found
 }
 
 // atMargin says how often the worst kind of damage happens in a row.
@@ -114,14 +115,16 @@ func (v harmView) atMargin(row int) string {
 	}
 	text := fmt.Sprintf("With a margin of %s, %s %s.", v.marginText(row), v.words(k).happens, r.Often())
 	if r.IsFirm() {
-		return strings.TrimSpace(text + " " + v.onlyRecorded())
+		return strings.TrimSpace(text + " " + v.onlyRecordedSentence())
 	}
 	return text
 }
 
-// moreTrials returns a sentence if one of the rows is undecided only because its limits are wide, and otherwise "".
-func (v harmView) moreTrials(rows []int) string {
-	if v.onlyRecorded() != "" || v.unreached() != "" { // more trials do not lower these parts of a limit
+// suggestMoreTrials returns a sentence if one of the rows is undecided only because its limits are wide, and otherwise
+// "".
+func (v harmView) suggestMoreTrials(rows []int) string {
+	if v.onlyRecordedSentence() != "" || v.describeUnreached() != "" {
+		// more trials do not lower these parts of a limit
 		return ""
 	}
 	for _, i := range rows {
@@ -143,27 +146,27 @@ func (v *View) margin(row int) time.Duration {
 	return time.Duration(float64(v.Number("margin_ms", row)*1e6) + 0.5)
 }
 
-func (v *View) aborted(row int) frame.Limits {
+func (v *View) abortShare(row int) frame.Limits {
 	return v.Frame.Limits("abort_pct", row)
 }
 
 // abortsAll reports whether a row aborts every write, or almost every write.
 func (v *View) abortsAll(row int) bool {
-	x := v.aborted(row)
+	x := v.abortShare(row)
 	return x.Estimate >= almostAll || x.Low >= almostAll
 }
 
 // everyWrite names the writes that are aborted in rows for which abortsAll is true.
 func (v *View) everyWrite(rows ...int) string {
-	if slices.ContainsFunc(rows, func(i int) bool { return !(v.aborted(i).Estimate >= 100-1e-9) }) {
+	if slices.ContainsFunc(rows, func(i int) bool { return !(v.abortShare(i).Estimate >= 100-1e-9) }) {
 		return "almost every write"
 	}
 	return "every write"
 }
 
-// aborts returns the sentence on the share of the writes that a row aborts.
-func (v *View) aborts(row int) string {
-	x := v.aborted(row)
+// describeAborts returns the sentence on the share of the writes that a row aborts.
+func (v *View) describeAborts(row int) string {
+	x := v.abortShare(row)
 	percent, limit := x.Estimate, ""
 	oneIn := 100 / percent
 	if !(percent >= 0) {

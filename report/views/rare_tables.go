@@ -26,8 +26,8 @@ const (
 	almostAll    = 99.95 // the least percentage that is written as 100
 )
 
-// weighted writes a rate with its interval, or only its upper limit if it has no estimate.
-func (v *View) weighted(name string, i int) string {
+// formatWeighted writes a rate with its interval, or only its upper limit if it has no estimate.
+func (v *View) formatWeighted(name string, i int) string {
 	x := v.Frame.Limits(name, i)
 	write := ratetext.Scientific
 	if !strings.HasSuffix(name, "_per_write") && max(math.Abs(x.Low), x.High) >= leastDecimal {
@@ -51,8 +51,8 @@ func (v *View) weighted(name string, i int) string {
 	return strings.TrimSpace(papertable.Limits(x.Low, x.High, write))
 }
 
-// ruledOut reports whether the posture or the model excludes an event in a row.
-func (v *View) ruledOut(k lease.Counter, i int) bool {
+// isRuledOut reports whether the posture or the model excludes an event in a row.
+func (v *View) isRuledOut(k lease.Counter, i int) bool {
 	r := fencekit.ReadRareRate(v.Frame, k, i)
 	return r.IsPrevented() || r.IsImpossible()
 }
@@ -60,30 +60,30 @@ func (v *View) ruledOut(k lease.Counter, i int) bool {
 // perWrite shows the rate of a counter per write, or the reason why it has none.
 func perWrite(k lease.Counter) figure {
 	return figureOf(k.String()+"_per_write", func(v *View, name string, i int) string {
-		if v.ruledOut(k, i) {
+		if v.isRuledOut(k, i) {
 			return v.Plain(k.String()+"_basis", i)
 		}
-		return v.weighted(name, i)
+		return v.formatWeighted(name, i)
 	}).as(colname.InLease(k.String() + "_per_write"))
 }
 
 // perYear shows the rate of a counter per year. It follows perWrite, which gives the reason for a dash.
 func perYear(k lease.Counter) figure {
 	return figureOf(k.String()+"_per_year", func(v *View, name string, i int) string {
-		if v.ruledOut(k, i) && !fencekit.ReadRareRate(v.Frame, k, i).IsBeyondRecording() {
+		if v.isRuledOut(k, i) && !fencekit.ReadRareRate(v.Frame, k, i).IsBeyondRecording() {
 			return "-"
 		}
-		return v.weighted(name, i)
+		return v.formatWeighted(name, i)
 	}).as("per year")
 }
 
 // onlyPerYear is like perYear, for a counter whose rate per write is not shown.
 func onlyPerYear(k lease.Counter) figure {
 	return figureOf(k.String()+"_per_year", func(v *View, name string, i int) string {
-		if r := fencekit.ReadRareRate(v.Frame, k, i); v.ruledOut(k, i) && !r.IsBeyondRecording() {
+		if r := fencekit.ReadRareRate(v.Frame, k, i); v.isRuledOut(k, i) && !r.IsBeyondRecording() {
 			return r.Basis
 		}
-		return v.weighted(name, i)
+		return v.formatWeighted(name, i)
 	}).as(colname.InLease(k.String()) + " per year")
 }
 
@@ -97,20 +97,20 @@ func exampleSeed(k lease.Counter) figure {
 	}).as("example seed")
 }
 
-var abortShare = figureOf("abort_pct", (*View).weighted)
+var abortShare = figureOf("abort_pct", (*View).formatWeighted)
 
-// possible reports whether the posture of any row allows an event.
-func (v *View) possible(k lease.Counter) bool {
+// isPossible reports whether the posture of any row allows an event.
+func (v *View) isPossible(k lease.Counter) bool {
 	allows := func(i int) bool { return !fencekit.ReadRareRate(v.Frame, k, i).IsPrevented() }
 	return slices.ContainsFunc(sliceutil.UpTo(v.Rows()), allows)
 }
 
 // rareLegend explains the names of some counters.
 func rareLegend(counters []lease.Counter) string {
-	return legend(sliceutil.Map(counters, func(k lease.Counter) figure { return plainly(k.String()) }))
+	return legend(sliceutil.Map(counters, func(k lease.Counter) figure { return plainFigure(k.String()) }))
 }
 
-// RareCompare is [Compare] for rare sampling.
+// RareCompare is like [Compare] for rare sampling.
 func RareCompare(f frame.Frame) *document.Table {
 	v := harmsOf(f)
 	counters := append([]lease.Counter{lease.UnlockedApplied}, v.harms...)
@@ -118,33 +118,33 @@ func RareCompare(f frame.Frame) *document.Table {
 	for _, k := range counters {
 		figures = append(figures, perWrite(k), perYear(k).as("  per year"), exampleSeed(k).as("  example seed"))
 	}
-	others := append(sliceutil.Where([]lease.Counter{lease.Refused}, v.possible), lease.BothHeld)
-	s := v.byPosture(append(figures, sliceutil.Map(others, perWrite)...))
+	others := append(sliceutil.Where([]lease.Counter{lease.Refused}, v.isPossible), lease.BothHeld)
+	s := v.tabulateByPosture(append(figures, sliceutil.Map(others, perWrite)...))
 	s.Notes, s.Legend = []string{weightedNote}, rareLegend(append(counters, others...))
 	return s
 }
 
-// RareMargins is [Margins] for rare sampling.
+// RareMargins is like [Margins] for rare sampling.
 func RareMargins(f frame.Frame) *document.Table { return RareGrid(f, []string{"margin_ms"}, false) }
 
 // RareGrid is [Grid] and [GridRates] for rare sampling. It shows the worst kind of harm in full, and the others per
 // year. If differences is true, it shows the difference of the worst kind to the baseline.
 func RareGrid(f frame.Frame, axes []string, differences bool) *document.Table {
 	v := harmsOf(f)
-	counters := v.worstFirst()
+	counters := v.sortHarms()
 	worst := counters[0]
 	figures := []figure{abortShare, perWrite(worst), perYear(worst), exampleSeed(worst)}
 	if differences {
-		figures = append(figures, figureOf(worst.String()+"_diff", (*View).weighted).as("difference per trial"))
+		figures = append(figures, figureOf(worst.String()+"_diff", (*View).formatWeighted).as("difference per trial"))
 	}
 	figures = append(figures, sliceutil.Map(counters[1:], onlyPerYear)...)
 	if f.Has("precise") {
-		figures = append(figures, plainly("trials"), optional(f, "precise"))
+		figures = append(figures, plainFigure("trials"), optionalFigure(f, "precise"))
 	}
 	for _, name := range f.Shown() { // such as the measures of a precision
 		listed := func(g figure) bool { return g.name == name }
 		if v.floats[name+"_low"] != nil && !slices.ContainsFunc(figures, listed) && !isStandardRate(name) {
-			figures = append(figures, figureOf(name, (*View).weighted))
+			figures = append(figures, figureOf(name, (*View).formatWeighted))
 		}
 	}
 	s := list(strings.Join(axes, " ")+" posture", figures...)(f)

@@ -14,37 +14,37 @@ import (
 
 // scores are the lines of the scoreboard.
 var scores = []figure{
-	plainly("grants"),
-	plainly("attempts"),
-	plainly("sent"),
-	plainly("aborted"),
-	shared("abort_pct").as("  % of writes"),
-	counted("unlocked_arrived").as("unlocked writes arrived"),
-	counted("unlocked_applied").as("unlocked writes applied"),
-	shared("applied_pct").as("  % of those arrived"),
-	shared("trials_unlocked_applied_pct").as("  % of trials with any"),
-	shared("unlocked_applied_per_hour").as("  per hour"),
-	shared("unlocked_applied_per_million").as("  per million sent"),
-	against("unlocked_applied"),
-	counted("work_destroyed"),
-	shared("work_destroyed_per_hour").as("  per hour"),
-	shared("work_destroyed_per_million").as("  per million sent"),
-	against("work_destroyed"),
-	counted("newer_overwritten"),
-	counted("refused"),
-	counted("refused_live"),
-	counted("same_token"),
-	counted("released_stranger").as("releases of another's lock"),
-	counted("margins_cancelled"),
-	counted("lost_updates").where("lost_updates"),
-	counted("both_held"),
-	plainly("both_held_ms"),
+	plainFigure("grants"),
+	plainFigure("attempts"),
+	plainFigure("sent"),
+	plainFigure("aborted"),
+	shareFigure("abort_pct").as("  % of writes"),
+	totalFigure("unlocked_arrived").as("unlocked writes arrived"),
+	totalFigure("unlocked_applied").as("unlocked writes applied"),
+	shareFigure("applied_pct").as("  % of those arrived"),
+	shareFigure("trials_unlocked_applied_pct").as("  % of trials with any"),
+	shareFigure("unlocked_applied_per_hour").as("  per hour"),
+	shareFigure("unlocked_applied_per_million").as("  per million sent"),
+	differenceFigure("unlocked_applied"),
+	totalFigure("work_destroyed"),
+	shareFigure("work_destroyed_per_hour").as("  per hour"),
+	shareFigure("work_destroyed_per_million").as("  per million sent"),
+	differenceFigure("work_destroyed"),
+	totalFigure("newer_overwritten"),
+	totalFigure("refused"),
+	totalFigure("refused_live"),
+	totalFigure("same_token"),
+	totalFigure("released_stranger").as("releases of another's lock"),
+	totalFigure("margins_cancelled"),
+	totalFigure("lost_updates").where("lost_updates"),
+	totalFigure("both_held"),
+	plainFigure("both_held_ms"),
 }
 
 const bracketNote = "Brackets show 95 % confidence intervals. An event that was possible but never happened has an " +
 	"interval from 0."
 
-// terms are what the columns' names mean that do not say it themselves, in the order of the columns.
+// terms explains the columns whose names are not self-explanatory, in the order of the columns.
 var terms = []struct{ column, means string }{
 	{"unlocked_applied", "An unlocked write is one that arrived after its lease had ended."},
 	{"work_destroyed", "Work is destroyed when a write replaces another client's newer value. " +
@@ -61,7 +61,7 @@ var terms = []struct{ column, means string }{
 	{"both_held", `"Two holders at once" counts how often two clients believed that they held the lock.`},
 }
 
-// legend says what the names of some figures mean.
+// legend returns the sentences that explain the names of some figures.
 func legend(figures []figure) string {
 	var text strings.Builder
 	for _, t := range terms {
@@ -75,101 +75,104 @@ func legend(figures []figure) string {
 	return text.String() + "Run \"fence columns\" for all definitions."
 }
 
-// Compare is a comparison for people: a line a figure, a column a posture.
+// Compare returns the table of a comparison, with a line for each result and a column for each posture.
 func Compare(f frame.Frame) *document.Table {
 	v := Of(f)
-	s := v.byPosture(scores)
+	s := v.tabulateByPosture(scores)
 	s.Notes, s.Legend = v.notes(), legend(scores)
 	return s
 }
 
-// Damage is the four lines of a comparison that say most.
+// Damage returns the four main lines of [Compare].
 func Damage(f frame.Frame) *document.Table {
 	v := Of(f)
-	s := v.byPosture([]figure{plainly("sent"), plainly("aborted"),
-		counted("work_destroyed"), counted("refused")})
+	s := v.tabulateByPosture([]figure{plainFigure("sent"), plainFigure("aborted"),
+		totalFigure("work_destroyed"), totalFigure("refused")})
 	s.Notes = v.notes()
 	return s
 }
 
-// CompareWide is every column of a comparison, a line each.
+// CompareWide returns a table with a line for every column of a comparison.
 func CompareWide(f frame.Frame) *document.Table {
-	return Of(f).byPosture(sliceutil.Map(f.Columns()[1:], exact))
+	return Of(f).tabulateByPosture(sliceutil.Map(f.Columns()[1:], exactFigure))
 }
 
 // Sources is the table of each source of failure alone.
-var Sources = list("sources posture", shared("abort_pct"), counted("unlocked_applied"), counted("work_destroyed"),
-	counted("both_held"))
+var Sources = list("sources posture", shareFigure("abort_pct"), totalFigure("unlocked_applied"),
+	totalFigure("work_destroyed"),
+	totalFigure("both_held"))
 
-// Margins is the table of a sweep over margins.
+// Margins returns the table of a sweep over margins.
 func Margins(f frame.Frame) *document.Table {
-	figures := []figure{shared("abort_pct"), counted("unlocked_applied")}
+	figures := []figure{shareFigure("abort_pct"), totalFigure("unlocked_applied")}
 	if Of(f).RepeatsTokens() {
-		figures = append(figures, counted("newer_overwritten"))
+		figures = append(figures, totalFigure("newer_overwritten"))
 	}
-	figures = append(figures, counted("work_destroyed"),
-		plainly("work_destroyed_per_hour").as("destroyed per hour"),
-		plainly("work_destroyed_per_million").as("destroyed per million sent"), counted("margins_cancelled"),
-		plainly("both_held_ms"))
+	figures = append(figures, totalFigure("work_destroyed"),
+		plainFigure("work_destroyed_per_hour").as("destroyed per hour"),
+		plainFigure("work_destroyed_per_million").as("destroyed per million sent"), totalFigure("margins_cancelled"),
+		plainFigure("both_held_ms"))
 	return list("margin_ms posture", figures...)(f)
 }
 
-// Drift is the table of clocks that drift or step.
+// Drift returns the table of clocks that drift or step.
 func Drift(f frame.Frame) *document.Table {
-	s := list("sources drift_ppm margin_ms", plainly("sent"), plainly("aborted"), counted("sent_over"))(f)
+	s := list("sources drift_ppm margin_ms", plainFigure("sent"), plainFigure("aborted"), totalFigure("sent_over"))(f)
 	s.Head[1] = "rate error, ppm"
 	return s
 }
 
 // Failover is the table of the kinds of failover.
-var Failover = list("failover posture", plainly("sent"), counted("refused"), counted("refused_live"),
-	counted("same_token"), counted("newer_overwritten"), counted("work_destroyed"))
+var Failover = list("failover posture", plainFigure("sent"), totalFigure("refused"), totalFigure("refused_live"),
+	totalFigure("same_token"), totalFigure("newer_overwritten"), totalFigure("work_destroyed"))
 
 // LeaseMargins is the table of leases against margins.
-var LeaseMargins = list("lease_ms margin_ms", shared("abort_pct"), counted("unlocked_applied"),
-	counted("work_destroyed"))
+var LeaseMargins = list("lease_ms margin_ms", shareFigure("abort_pct"), totalFigure("unlocked_applied"),
+	totalFigure("work_destroyed"))
 
 // Steps is the table of clock steps against margins.
-var Steps = list("clock margin_ms", plainly("sent"), plainly("aborted"), counted("unlocked_applied"),
-	counted("work_destroyed"), counted("margins_cancelled"))
+var Steps = list("clock margin_ms", plainFigure("sent"), plainFigure("aborted"), totalFigure("unlocked_applied"),
+	totalFigure("work_destroyed"), totalFigure("margins_cancelled"))
 
 // Delay is the table of delay alone.
-var Delay = list("posture", plainly("sent"), plainly("aborted"), counted("unlocked_applied"),
-	plainly("trials_unlocked_applied").as("trials with any"), counted("both_held"), counted("work_destroyed"),
-	counted("refused"))
+var Delay = list("posture", plainFigure("sent"), plainFigure("aborted"), totalFigure("unlocked_applied"),
+	plainFigure("trials_unlocked_applied").as("trials with any"), totalFigure("both_held"),
+	totalFigure("work_destroyed"),
+	totalFigure("refused"))
 
 // Scopes is the table of what a fence covers.
-var Scopes = list("fence posture", plainly("sent"), counted("lost_updates"), counted("work_destroyed"),
-	counted("refused"), counted("refused_live"))
+var Scopes = list("fence posture", plainFigure("sent"), totalFigure("lost_updates"), totalFigure("work_destroyed"),
+	totalFigure("refused"), totalFigure("refused_live"))
 
-// Control is the table of the runs that must not differ.
+// Control returns the table of the runs that must not differ.
 func Control(f frame.Frame) *document.Table {
-	s := list("posture", plainly("trials"), plainly("seeds_differing"), plainly("schedules_differing"),
-		plainly("both_held"), plainly("both_held_ms"), plainly("identical"))(f)
+	s := list("posture", plainFigure("trials"), plainFigure("seeds_differing"), plainFigure("schedules_differing"),
+		plainFigure("both_held"), plainFigure("both_held_ms"), plainFigure("identical"))(f)
 	s.Notes, s.Legend = nil, ""
 	return s
 }
 
-// Grid is the table of a grid whose parameters have these columns.
+// Grid returns the table of a grid whose parameters have the given columns.
 func Grid(f frame.Frame, axes []string) *document.Table {
-	return list(strings.Join(axes, " ")+" posture", shared("abort_pct"), counted("unlocked_applied"),
-		counted("work_destroyed"), counted("same_token").where("same_token"),
-		counted("newer_overwritten").where("same_token"), counted("refused").where("refused_live"),
-		counted("lost_updates").where("lost_updates"), plainly("both_held_ms"))(f)
+	return list(strings.Join(axes, " ")+" posture", shareFigure("abort_pct"), totalFigure("unlocked_applied"),
+		totalFigure("work_destroyed"), totalFigure("same_token").where("same_token"),
+		totalFigure("newer_overwritten").where("same_token"), totalFigure("refused").where("refused_live"),
+		totalFigure("lost_updates").where("lost_updates"), plainFigure("both_held_ms"))(f)
 }
 
-// Trials is the table of single runs, which have no intervals.
+// Trials returns the table of single runs, which have no intervals.
 func Trials(f frame.Frame) *document.Table {
-	s := list("seed posture", plainly("attempts"), plainly("sent"), plainly("aborted"), plainly("unlocked_arrived"),
-		plainly("unlocked_applied"), plainly("work_destroyed"), plainly("refused"),
-		plainly("same_token").as("same token"), plainly("margins_cancelled"),
-		plainly("lost_updates").where("lost_updates"), plainly("both_held"),
-		plainly("both_held_ms"))(f)
+	s := list("seed posture", plainFigure("attempts"), plainFigure("sent"), plainFigure("aborted"),
+		plainFigure("unlocked_arrived"),
+		plainFigure("unlocked_applied"), plainFigure("work_destroyed"), plainFigure("refused"),
+		plainFigure("same_token").as("same token"), plainFigure("margins_cancelled"),
+		plainFigure("lost_updates").where("lost_updates"), plainFigure("both_held"),
+		plainFigure("both_held_ms"))(f)
 	s.Notes, s.Legend = nil, ""
 	return s
 }
 
-// Claims has a row for each claim, and a note for each that fails.
+// Claims returns a table with a row for each claim, and a note for each that fails.
 func Claims(results []claims.Result) *document.Table {
 	s := &document.Table{Head: []string{"verdict", "claim", "published", "ours", "99.9 % interval"}, Labels: 2, Clip: 28}
 	for _, r := range results {

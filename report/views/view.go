@@ -44,7 +44,7 @@ func Of(f frame.Frame) *View {
 	return v
 }
 
-// Plain is a cell as it is: a number with commas, a float with the digits that people need.
+// Plain returns a cell without its interval: a whole number with commas, or a float as [Short] writes it.
 func (v *View) Plain(name string, i int) string {
 	if x, ok := v.ints[name]; ok {
 		return frame.Grouped(x[i])
@@ -55,7 +55,7 @@ func (v *View) Plain(name string, i int) string {
 	return v.texts[name][i]
 }
 
-// Number is a column's cell as a number.
+// Number returns a cell as a number.
 func (v *View) Number(name string, i int) float64 {
 	if x, ok := v.ints[name]; ok {
 		return float64(x[i])
@@ -63,24 +63,25 @@ func (v *View) Number(name string, i int) float64 {
 	return v.floats[name][i]
 }
 
-// Numbers are all cells of a column as numbers.
+// Numbers returns all cells of a column as numbers.
 func (v *View) Numbers(name string) []float64 {
 	return sliceutil.Map(sliceutil.UpTo(v.Rows()), func(i int) float64 { return v.Number(name, i) })
 }
 
-// Count is a cell as a number of things.
-func (v *View) Count(name string, i int) string { return Some(v.Number(name, i)) }
+// Count returns a cell as [FormatCount] writes it.
+func (v *View) Count(name string, i int) string { return FormatCount(v.Number(name, i)) }
 
-// Some writes a count for a sentence: none, or how many.
-func Some(n float64) string {
+// FormatCount returns a count for a sentence, with "none" for 0.
+func FormatCount(n float64) string {
 	if n == 0 {
 		return "none"
 	}
 	return Short(n)
 }
 
-// Having returns the rows whose cells are as asked: the name of a column and a text or a whole number, in turn.
-func (v *View) Having(cells ...any) []int {
+// RowsWhere returns the rows that have the given cells. The arguments alternate between a column name and a text or a
+// whole number.
+func (v *View) RowsWhere(cells ...any) []int {
 	return sliceutil.Where(sliceutil.UpTo(v.Rows()), func(i int) bool {
 		for p := range slices.Chunk(cells, 2) {
 			name := p[0].(string)
@@ -92,12 +93,12 @@ func (v *View) Having(cells ...any) []int {
 	})
 }
 
-// Find returns the first row of [View.Having], which must be there.
-func (v *View) Find(cells ...any) int { return v.Having(cells...)[0] }
+// Find returns the first row of [View.RowsWhere], which must exist.
+func (v *View) Find(cells ...any) int { return v.RowsWhere(cells...)[0] }
 
-// Sum adds up a column over the rows of [View.Having].
+// Sum returns the sum of a column over the rows of [View.RowsWhere].
 func (v *View) Sum(name string, cells ...any) float64 {
-	return sliceutil.SumOf(v.Having(cells...), func(i int) float64 { return v.Number(name, i) })
+	return sliceutil.SumOf(v.RowsWhere(cells...), func(i int) float64 { return v.Number(name, i) })
 }
 
 // IsExact reports whether a cell is 0 by construction.
@@ -106,8 +107,8 @@ func (v *View) IsExact(name string, i int) bool {
 	return err == nil && evidence.IsExact(c, i)
 }
 
-// counted is a sum over the trials with its interval, for as many trials.
-func (v *View) counted(name string, i int) string {
+// formatTotal returns a sum over the trials, with its interval for that number of trials.
+func (v *View) formatTotal(name string, i int) string {
 	if v.IsExact(name, i) {
 		return "0"
 	}
@@ -116,8 +117,9 @@ func (v *View) counted(name string, i int) string {
 	return v.Plain(name, i) + papertable.Limits(low, high, papertable.Whole)
 }
 
-// against is a sum's difference to the first row of the group, with its interval, for as many trials.
-func (v *View) against(name string, i int) string {
+// formatDifference returns the difference of a sum to the first row of its group, with its interval for that number of
+// trials.
+func (v *View) formatDifference(name string, i int) string {
 	n := float64(v.ints["trials"][i])
 	whole := func(x float64) string {
 		if x = math.Round(x); x > 0 {
@@ -146,8 +148,8 @@ func (v *View) NoneSeen(name string, i int) string {
 	return papertable.UpperLimit(highs[i])
 }
 
-// share is a rate in percent with its interval.
-func (v *View) share(name string, i int) string {
+// formatShare returns a rate in percent with its interval.
+func (v *View) formatShare(name string, i int) string {
 	return v.withInterval(name, i, Short)
 }
 
@@ -185,39 +187,40 @@ type figure struct {
 	shown func(v *View) bool // nil: always
 }
 
-// figureOf shows a column under its name in words.
+// figureOf returns a figure that shows a column under its label.
 func figureOf(name string, cell func(*View, string, int) string) figure {
 	return figure{label: colname.InLease(name), name: name, cell: cell}
 }
 
-func plainly(name string) figure { return figureOf(name, (*View).Plain) }
-func counted(name string) figure { return figureOf(name, (*View).counted) }
-func shared(name string) figure  { return figureOf(name, (*View).share) }
-func exact(name string) figure   { return figureOf(name, (*View).exact).as(name) }
+func plainFigure(name string) figure { return figureOf(name, (*View).Plain) }
+func totalFigure(name string) figure { return figureOf(name, (*View).formatTotal) }
+func shareFigure(name string) figure { return figureOf(name, (*View).formatShare) }
+func exactFigure(name string) figure { return figureOf(name, (*View).formatExact).as(name) }
 
 func (g figure) as(label string) figure {
 	g.label = label
 	return g
 }
 
-// against is shown where there is another row to compare with. Its label takes the name of the first.
-func against(name string) figure {
-	return figure{"  against %s", name, (*View).against, func(v *View) bool { return v.Rows() > 1 }}
+// differenceFigure returns the figure of a difference, which is shown only if there is another row to compare with. Its
+// label gets the name of the first row.
+func differenceFigure(name string) figure {
+	return figure{"  against %s", name, (*View).formatDifference, func(v *View) bool { return v.Rows() > 1 }}
 }
 
-// some reports whether there is such a column, with a number above 0.
-func (v *View) some(name string) bool {
+// hasPositive reports whether there is such a column, with a number above 0.
+func (v *View) hasPositive(name string) bool {
 	return slices.ContainsFunc(v.floats[name], func(x float64) bool { return x > 0 }) ||
 		slices.ContainsFunc(v.ints[name], func(n int64) bool { return n > 0 })
 }
 
-// where makes a figure show only where any row has something in a column.
+// where returns a figure that is shown only if some row has a value above 0 in a column.
 func (g figure) where(name string) figure {
-	g.shown = func(v *View) bool { return v.some(name) }
+	g.shown = func(v *View) bool { return v.hasPositive(name) }
 	return g
 }
 
-// notes says what the brackets are, where there are any: one trial has none.
+// notes returns the note that explains the brackets, or nil for one trial, which has none.
 func (v *View) notes() []string {
 	if n := v.ints["trials"]; len(n) == 0 || n[0] < 2 {
 		return nil
@@ -225,8 +228,8 @@ func (v *View) notes() []string {
 	return []string{bracketNote}
 }
 
-// byPosture is a table with a line for each figure and a column for each posture.
-func (v *View) byPosture(figures []figure) *document.Table {
+// tabulateByPosture returns a table with a line for each figure and a column for each posture.
+func (v *View) tabulateByPosture(figures []figure) *document.Table {
 	postures, upright := v.texts["posture"], v.table(nil, figures)
 	s := &document.Table{Head: append([]string{""}, postures...), Labels: 1, Columns: upright.Columns}
 	for k, label := range upright.Head {
@@ -236,20 +239,20 @@ func (v *View) byPosture(figures []figure) *document.Table {
 	return s
 }
 
-// list is a table for people with a line a row: the columns that say what a row is about, with blanks between their
-// names, and then figures.
+// list returns a function that makes a table with a line for each row. labels names the columns that identify a row,
+// separated by spaces, and the figures follow them.
 func list(labels string, figures ...figure) func(frame.Frame) *document.Table {
 	return func(f frame.Frame) *document.Table {
 		v := Of(f)
-		s := v.table(sliceutil.Map(strings.Fields(labels), plainly), figures)
-		s.Notes, s.Legend = v.notes(), legend(v.shown(figures))
+		s := v.table(sliceutil.Map(strings.Fields(labels), plainFigure), figures)
+		s.Notes, s.Legend = v.notes(), legend(v.filterShown(figures))
 		return s
 	}
 }
 
 func (v *View) table(labels, figures []figure) *document.Table {
 	s := &document.Table{Labels: len(labels), Rows: make([][]string, v.Rows())}
-	for _, g := range v.shown(slices.Concat(labels, figures)) {
+	for _, g := range v.filterShown(slices.Concat(labels, figures)) {
 		s.Head = append(s.Head, g.label)
 		s.Columns = append(s.Columns, g.name)
 		for i := range s.Rows {
@@ -259,13 +262,13 @@ func (v *View) table(labels, figures []figure) *document.Table {
 	return s
 }
 
-// shown returns the figures that a table of this view has.
-func (v *View) shown(figures []figure) []figure {
+// filterShown returns the figures that a table of this view has.
+func (v *View) filterShown(figures []figure) []figure {
 	return slices.DeleteFunc(slices.Clone(figures), func(g figure) bool { return g.shown != nil && !g.shown(v) })
 }
 
-// exact is a cell as the CSV form has it, but for the commas of numbers.
-func (v *View) exact(name string, i int) string {
+// formatExact returns a cell as in CSV, except that numbers are written as by Plain.
+func (v *View) formatExact(name string, i int) string {
 	switch c, err := v.Column(name); {
 	case err != nil || c.Missing(i):
 		return "-"
@@ -275,10 +278,10 @@ func (v *View) exact(name string, i int) string {
 	return v.Plain(name, i)
 }
 
-// Wide is a table of every column of a frame, of which the first ones are labels.
+// Wide returns a function that makes a table of every column of a frame, with the given number of label columns.
 func Wide(labels int) func(f frame.Frame) *document.Table {
 	return func(f frame.Frame) *document.Table {
-		figures := sliceutil.Map(f.Columns(), exact)
+		figures := sliceutil.Map(f.Columns(), exactFigure)
 		return Of(f).table(figures[:labels], figures[labels:])
 	}
 }
@@ -291,18 +294,18 @@ func EveryColumn(f frame.Frame) *document.Table {
 		_, notText := frame.Cell[string](f, name, 0)
 		switch of := strings.TrimSuffix(strings.TrimSuffix(name, "_low"), "_high"); {
 		case labels == nil || figures == nil && notText == nil:
-			labels = append(labels, exact(name))
+			labels = append(labels, exactFigure(name))
 		case numbers[of] == nil || numbers[of+"_low"] == nil || numbers[of+"_high"] == nil:
-			figures = append(figures, exact(name))
+			figures = append(figures, exactFigure(name))
 		case name == of:
-			figures = append(figures, figureOf(name, (*View).mean).as(name+" [95 %]"))
+			figures = append(figures, figureOf(name, (*View).formatMean).as(name+" [95 %]"))
 		}
 	}
 	return Of(f).table(labels, figures)
 }
 
-// Labelled is like [EveryColumn], but has the columns' labels as headings.
-func Labelled(f frame.Frame) *document.Table {
+// LabelColumns is like [EveryColumn], but has the columns' labels as headings.
+func LabelColumns(f frame.Frame) *document.Table {
 	t, v := EveryColumn(f), Of(f)
 	for i, name := range t.Columns {
 		t.Head[i] = strings.Replace(t.Head[i], name, v.Label(name), 1)
@@ -310,11 +313,11 @@ func Labelled(f frame.Frame) *document.Table {
 	return t
 }
 
-// mean is a mean with its interval, if the runs differ.
-func (v *View) mean(name string, i int) string {
+// formatMean returns a mean, with its interval if the runs differ.
+func (v *View) formatMean(name string, i int) string {
 	x, low, high := v.floats[name][i], v.floats[name+"_low"][i], v.floats[name+"_high"][i]
 	if high-low < 1e-9 || x == 0 || x == high { // a share that is 1 in every run equals its upper limit
 		return cmp.Or(v.NoneSeen(name, i), v.Plain(name, i))
 	}
-	return v.share(name, i)
+	return v.formatShare(name, i)
 }

@@ -36,15 +36,16 @@ func BaselineOf(f frame.Frame, column string) Baseline {
 	return b
 }
 
-// Renamed returns the baseline with an author's name for it, unless that is empty.
-func (b Baseline) Renamed(name string) Baseline {
+// WithName returns the baseline with an author's name for it, unless that is empty.
+func (b Baseline) WithName(name string) Baseline {
 	if name != "" {
 		b.Name = "“" + name + "”"
 	}
 	return b
 }
 
-// Sentence names the baseline for a caption. It returns "" if there is none.
+// Sentence returns the sentence that names the baseline in a caption, or "" if there is none. It returns "" if there is
+// none.
 func (b Baseline) Sentence() string {
 	if b.Name == "" {
 		return ""

@@ -23,7 +23,7 @@ const (
 // AssumedTails qualifies every result of rare sampling.
 const AssumedTails = "the rates hold only if the assumed distributions are accurate far into their tails"
 
-// IsUnreached reports whether a basis is one of those.
+// IsUnreached reports whether a basis is [FewFailovers], [FewSteps] or [FewRivals].
 func IsUnreached(basis string) bool {
 	return basis == FewFailovers || basis == FewSteps || basis == FewRivals
 }

@@ -106,7 +106,7 @@ func Caveats(f frame.Frame) (caveats []Caveat) {
 	const mostOfAKind, mostRemedies = 8, 3
 	notes := f.Notes()
 	ofKind, omitted := map[string]int{}, 0
-	for _, n := range largest(sliceutil.Where(notes, IsCaveat)) {
+	for _, n := range keepLargest(sliceutil.Where(notes, IsCaveat)) {
 		ofKind[n.Kind]++
 		if ofKind[n.Kind] > mostOfAKind {
 			omitted++
@@ -127,8 +127,8 @@ func Caveats(f frame.Frame) (caveats []Caveat) {
 	return caveats
 }
 
-// largest keeps one note of each kind that has a value, and one for each text otherwise.
-func largest(notes []frame.Note) (kept []frame.Note) {
+// keepLargest keeps one note of each kind that has a value, and one for each text otherwise.
+func keepLargest(notes []frame.Note) (kept []frame.Note) {
 	position := map[frame.Note]int{}
 	for _, n := range notes {
 		i, known := position[identity(n)]

@@ -29,7 +29,7 @@ func FromColumns(f frame.Frame, rulesOf func(row int) []string) frame.Frame {
 		return f
 	}
 	for _, cause := range omissionCauses {
-		f = cause.note(f)
+		f = cause.addNotes(f)
 	}
 	return withViolations(f, rulesOf)
 }
@@ -76,14 +76,14 @@ func (o omissionCause) notes(count float64, text string) []frame.Note {
 	return []frame.Note{CaptionDoubt(o.kind, text, count)}
 }
 
-// counted returns the notes of a row of means that leaves out count of its runs, or nil if that is none.
-func (o omissionCause) counted(count, runs float64) []frame.Note {
+// countNotes returns the notes of a row of means that leaves out count of its runs, or nil if that is none.
+func (o omissionCause) countNotes(count, runs float64) []frame.Note {
 	text := fmt.Sprintf("up to %.0f of %.0f runs %s and %s", count, runs, o.happens, o.follows)
 	return onlyIf(count > 0, o.notes(count, text))
 }
 
-// note marks the results of the rows that leave out runs.
-func (o omissionCause) note(f frame.Frame) frame.Frame {
+// addNotes marks the results of the rows that leave out runs.
+func (o omissionCause) addNotes(f frame.Frame) frame.Frame {
 	concerns := func(c frame.Column) bool {
 		isResult := !slices.Contains([]frame.RoleKind{"", frame.RoleParameter, frame.RoleSeed, frame.RoleRun},
 			c.Role().Kind)
@@ -93,7 +93,7 @@ func (o omissionCause) note(f frame.Frame) frame.Frame {
 	runs, hasRuns := column(f, "runs")
 	if hasCounts && hasRuns {
 		return AddWhere(f, concerns, func(row int) []frame.Note {
-			return o.counted(counts.Float(row), runs.Float(row))
+			return o.countNotes(counts.Float(row), runs.Float(row))
 		})
 	}
 	flag, ok := column(f, o.flag)
@@ -108,7 +108,7 @@ func (o omissionCause) note(f frame.Frame) frame.Frame {
 	return f
 }
 
-// withViolations notes in each row the promised rules that it broke.
+// withViolations adds to each row a note for every guaranteed rule that it violated.
 func withViolations(f frame.Frame, rulesOf func(row int) []string) frame.Frame {
 	suffix := "_pct"
 	violated, ok := column(f, "violated"+suffix)

@@ -56,7 +56,7 @@ func SummedCounts(c frame.Column, rows []int, runs float64, settings int) (summe
 		return total
 	}
 	for _, cause := range omissionCauses {
-		summed = append(summed, cause.counted(sum(OfKind(notes, cause.kind)), runs)...)
+		summed = append(summed, cause.countNotes(sum(OfKind(notes, cause.kind)), runs)...)
 	}
 	for _, count := range []Count{RunsWithoutLeader, UnelectedRuns, WaitingTakeovers, UnfinishedTakeovers} {
 		if strings.HasPrefix(c.Name, count.Prefix) {

@@ -7,14 +7,14 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// untroubled maps the columns that count or mark trouble to their cell in a row without any.
-var untroubled = map[string]string{"waited": "false", "ended": "true", "finished": "true", "no_leader": "false",
+// normalCells maps the columns that count or mark trouble to their cell in a row without any.
+var normalCells = map[string]string{"waited": "false", "ended": "true", "finished": "true", "no_leader": "false",
 	"hung": "false", "hung_runs": "0", "unfinished_runs": "0", "undecided_runs": "0", "no_leader_runs": "0",
 	"waited_takeovers": "0", "unfinished_takeovers": "0"}
 
 // HasTrouble reports whether a column counts or marks trouble, such as unfinished runs, and some row has it.
 func HasTrouble(c frame.Column) bool {
-	cell, ok := untroubled[c.Name]
+	cell, ok := normalCells[c.Name]
 	return ok && slices.ContainsFunc(sliceutil.UpTo(c.Len()), func(row int) bool { return c.Text(row) != cell })
 }
 
@@ -23,7 +23,7 @@ func HasTrouble(c frame.Column) bool {
 func DetailColumns(f frame.Frame) []string {
 	return sliceutil.Where(f.Columns(), func(name string) bool {
 		c := frame.Must(f.Column(name))
-		if _, ok := untroubled[name]; ok {
+		if _, ok := normalCells[name]; ok {
 			return HasTrouble(c)
 		}
 		return c.Role().Kind == frame.RoleSample || c.Role().Kind == frame.RoleEstimate && !c.Role().Limit

@@ -2,6 +2,10 @@
 // should be doubted, and whether it is exact. An experiment writes them once. Captions, warnings and verdicts are
 // computed from the notes of the cells that a table still has. See [frame.Note].
 //
+// The package also reads what a result says about its own cells: the baseline of a difference ([BaselineOf]), the runs
+// that a mean leaves out ([Omissions]), why a cell is missing ([MissingReasons]), the basis of a rare rate
+// ([IsUnreached]), and the caveats of the columns that are shown ([CaveatsOfShown]).
+//
 // A column that is built from plain numbers has no notes. If the notes of a file exceed 4 MB, all rows get the warnings
 // of their column, and no exact zeros. Changes are not detected in a file from version 0.5.0 or earlier, or from "fence
 // trials" with rare sampling or more than 300,000 rows, so its zeros are not exact either.
@@ -95,13 +99,13 @@ const (
 // restates begins the kind of a remark that repeats what a column shows. The column's name follows.
 const restates = "restates "
 
-// Restating returns a remark for the caption that repeats what a column shows. Tables omit it beside that column.
-func Restating(column, text string) frame.Note {
+// RestatingNote returns a remark for the caption that repeats what a column shows. Tables omit it beside that column.
+func RestatingNote(column, text string) frame.Note {
 	return frame.Note{Kind: restates + column, Text: textutil.Capitalize(text), InCaption: true}
 }
 
-// Restated returns the column of a note from [Restating], or "" for any other note.
-func Restated(n frame.Note) string {
+// RestatedColumn returns the column of a note from [RestatingNote], or "" for any other note.
+func RestatedColumn(n frame.Note) string {
 	if column, ok := strings.CutPrefix(n.Kind, restates); ok {
 		return column
 	}
@@ -134,9 +138,9 @@ func AddWhere(f frame.Frame, selects func(frame.Column) bool, notes func(row int
 	return f.WithNotes(notes, names...)
 }
 
-// Described replaces the caption by one that stays with the rows, and keeps its caveats. A frame without rows gets an
-// ordinary caption.
-func Described(f frame.Frame, description string) frame.Frame {
+// WithDescription replaces the caption by one that stays with the rows, and keeps its caveats. A frame without rows
+// gets an ordinary caption.
+func WithDescription(f frame.Frame, description string) frame.Frame {
 	if f.Rows() == 0 || description == "" {
 		return f.WithCaption(description)
 	}
@@ -147,8 +151,8 @@ func Described(f frame.Frame, description string) frame.Frame {
 	return Add(f, frame.Note{Kind: Description, Text: description, InCaption: true})
 }
 
-// Repetitions returns the notes of a row that rests on some trials or runs with consecutive seeds.
-func Repetitions(n int, noun string, firstSeed uint64) []frame.Note {
+// RepetitionNotes returns the notes of a row that rests on some trials or runs with consecutive seeds.
+func RepetitionNotes(n int, noun string, firstSeed uint64) []frame.Note {
 	return []frame.Note{
 		{Kind: Trials, Text: noun, Value: float64(n)},
 		{Kind: Seeds, Text: strconv.FormatUint(firstSeed, 10), Value: float64(n)},

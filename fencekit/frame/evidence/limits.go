@@ -30,8 +30,8 @@ func LimitNames(c frame.Column) (low, high string) {
 	return colname.Limits(c.Name, c.Role().Low, c.Role().High)
 }
 
-// Widened returns the limits of a cell as its notes correct them, and the reasons.
-func Widened(low, high float64, notes []frame.Note) (from, to float64, reasons []string) {
+// Widen returns the limits of a cell as its notes correct them, and the reasons.
+func Widen(low, high float64, notes []frame.Note) (from, to float64, reasons []string) {
 	for _, n := range OfKind(notes, Low, High) {
 		switch {
 		case n.Kind == Low && n.Effect == frame.NoteBounds:

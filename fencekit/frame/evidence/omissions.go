@@ -27,9 +27,9 @@ func (o Omission) why() string { return strings.Join(o.Causes, " or ") }
 // Share returns the fraction of the repetitions that are left out.
 func (o Omission) Share() float64 { return float64(o.Omitted) / float64(max(o.Total, 1)) }
 
-// Unknown reports whether the repetitions have a true value that nobody measured, so that the mean of the others may be
-// wrong by any amount. It is false if they have no value on purpose, as with a conditional metric.
-func (o Omission) Unknown() bool {
+// IsUnknown reports whether the repetitions have a true value that nobody measured, so that the mean of the others may
+// be wrong by any amount. It is false if they have no value on purpose, as with a conditional metric.
+func (o Omission) IsUnknown() bool {
 	return o.Omitted > 0 && !slices.Equal(o.Causes, []string{valueless}) && !slices.Equal(o.Causes, []string{noLeader})
 }
 
@@ -56,8 +56,8 @@ func Omissions(f frame.Frame, column string) []Omission {
 	return omissions
 }
 
-// OmissionColumns returns the other columns from which this package learns that a column leaves out repetitions, or nil
-// if it leaves out none. Keep them with the column.
+// OmissionColumns returns the other columns that [Omissions] reads for a column, or nil if that leaves out no
+// repetitions. Keep them with the column.
 func OmissionColumns(f frame.Frame, column string) (names []string) {
 	omissions, sources := omissionsOf(f, column)
 	if slices.ContainsFunc(omissions, func(o Omission) bool { return o.Omitted > 0 }) {
@@ -86,21 +86,21 @@ func omissionsOf(f frame.Frame, column string) (omissions []Omission, sources []
 	}
 	switch metric := strings.TrimSuffix(column, "_diff"); {
 	case f.Has(column+"_count") && f.Has(column+"_missing"):
-		present := counts(f, column+"_count")
-		for row, n := range counts(f, column+"_missing") {
+		present := readCounts(f, column+"_count")
+		for row, n := range readCounts(f, column+"_missing") {
 			omissions[row] = Omission{Omitted: n, Total: n + present[row], Noun: "rows", Causes: []string{valueless}}
 		}
 		return withRunCauses(f, column, omissions), slices.Concat([]string{column + "_count", column + "_missing"},
 			runColumns(f, column))
 	case f.Has(metric+"_trials") && f.Has("trials"):
-		present := counts(f, metric+"_trials")
-		for row, n := range counts(f, "trials") {
+		present := readCounts(f, metric+"_trials")
+		for row, n := range readCounts(f, "trials") {
 			omissions[row] = Omission{Omitted: max(0, n-present[row]), Total: n, Noun: "trials",
 				Causes: []string{valueless}}
 		}
 		return omissions, []string{"trials", metric + "_trials"}
 	case f.Has("runs") && !strings.HasSuffix(column, "_formula"):
-		omissions, sources = omittedRuns(f, column)
+		omissions, sources = countOmittedRuns(f, column)
 		if metric == "takeover_s" && f.Has("takeovers") && f.Has("unfinished_takeovers") {
 			return withUnfinishedTakeovers(f, omissions), append(sources, "takeovers", "unfinished_takeovers")
 		}
@@ -110,8 +110,8 @@ func omissionsOf(f frame.Frame, column string) (omissions []Omission, sources []
 
 // withUnfinishedTakeovers marks the rows whose mean counts some takeovers with only a part of their time.
 func withUnfinishedTakeovers(f frame.Frame, omissions []Omission) []Omission {
-	all := counts(f, "takeovers")
-	for row, n := range counts(f, "unfinished_takeovers") {
+	all := readCounts(f, "takeovers")
+	for row, n := range readCounts(f, "unfinished_takeovers") {
 		if n > 0 {
 			omissions[row] = Omission{Omitted: n, Total: all[row], Noun: "takeovers", Causes: []string{unfinished},
 				MayCount: true}
@@ -122,7 +122,7 @@ func withUnfinishedTakeovers(f frame.Frame, omissions []Omission) []Omission {
 
 // withRunCauses replaces the omissions of a mean over rows by those of the runs, where runs are left out.
 func withRunCauses(f frame.Frame, column string, omissions []Omission) []Omission {
-	runs, _ := omittedRuns(f, column)
+	runs, _ := countOmittedRuns(f, column)
 	for row, o := range runs {
 		// Among single runs, one that is left out has no value. If the mean lacks none, it includes those that hang.
 		if o.Omitted > 0 && (omissions[row].Omitted > 0 || omissions[row].Total != o.Total) {
@@ -132,12 +132,12 @@ func withRunCauses(f frame.Frame, column string, omissions []Omission) []Omissio
 	return omissions
 }
 
-// runColumns returns the columns that omittedRuns reads, or nil if the table does not count runs.
+// runColumns returns the columns that countOmittedRuns reads, or nil if the table does not count runs.
 func runColumns(f frame.Frame, column string) []string {
 	if !f.Has("runs") {
 		return nil
 	}
-	_, sources := omittedRuns(f, column)
+	_, sources := countOmittedRuns(f, column)
 	return sources
 }
 
@@ -153,7 +153,7 @@ func RunCounts(f frame.Frame) []frame.Column {
 	var columns []frame.Column
 	runs := slices.Repeat([]int64{1}, f.Rows())
 	if f.Has("runs") {
-		runs = counts(f, "runs")
+		runs = readCounts(f, "runs")
 	}
 	ended, err := f.Column("ended")
 	causes := RunCauses(f)
@@ -162,7 +162,7 @@ func RunCounts(f frame.Frame) []frame.Column {
 		{unfinished, "ended", "false"}, {hung, "hung", "true"}, {undecided, "violated", ""},
 		{noLeader, "no_leader", "true"},
 	} {
-		omitted := counts(f, countColumn(cause.why))
+		omitted := readCounts(f, countColumn(cause.why))
 		if flag, err := f.Column(cause.flag); err == nil && flag.Kind() == frame.Bool && !f.Has("runs") {
 			for row := range omitted {
 				isCountedOtherwise := cause.why == unfinished && causes[row] == noLeader
@@ -181,18 +181,18 @@ func RunCounts(f frame.Frame) []frame.Column {
 	return append([]frame.Column{frame.Ints("runs", runs)}, columns...)
 }
 
-// omittedRuns is omissionsOf for the costs of a protocol family.
-func omittedRuns(f frame.Frame, column string) (omissions []Omission, sources []string) {
+// countOmittedRuns is like omissionsOf for the costs of a protocol family.
+func countOmittedRuns(f frame.Frame, column string) (omissions []Omission, sources []string) {
 	causes := []string{unfinished, hung, noLeader}
 	if strings.HasPrefix(column, "violated") { // a run can break a rule before it is cut off
 		causes = []string{undecided}
 	}
-	for _, n := range counts(f, "runs") {
+	for _, n := range readCounts(f, "runs") {
 		omissions = append(omissions, Omission{Total: n, Noun: "runs"})
 	}
 	sources = []string{"runs"}
 	for _, why := range causes {
-		omitted := counts(f, countColumn(why))
+		omitted := readCounts(f, countColumn(why))
 		for row, n := range omitted {
 			if o := &omissions[row]; n > 0 {
 				o.Omitted = min(o.Omitted+n, o.Total)
@@ -207,8 +207,8 @@ func omittedRuns(f frame.Frame, column string) (omissions []Omission, sources []
 	return omissions, sources
 }
 
-// counts returns a column of whole numbers. A cell is 0 if it is missing or not a whole number.
-func counts(f frame.Frame, name string) []int64 {
+// readCounts returns a column of whole numbers. A cell is 0 if it is missing or not a whole number.
+func readCounts(f frame.Frame, name string) []int64 {
 	values := make([]int64, f.Rows())
 	if c, err := f.Column(name); err == nil && (c.Kind() == frame.Int || c.Kind() == frame.Float) {
 		for row, x := range c.Floats() {
@@ -220,8 +220,8 @@ func counts(f frame.Frame, name string) []int64 {
 	return values
 }
 
-// RunCauses returns, for a table with a row for each run or trial, what to call each row if it lacks a value:
-// "unfinished", "hung" or "without a value".
+// RunCauses returns, for a table with a row for each run or trial, the reason that each row would have for a missing
+// value, such as "unfinished", "hung" or "without a value".
 func RunCauses(f frame.Frame) []string {
 	causes := slices.Repeat([]string{valueless}, f.Rows())
 	mark := func(column, cell, why string) {
@@ -244,9 +244,9 @@ func RunCauses(f frame.Frame) []string {
 	return causes
 }
 
-// Censored returns the values of takeover_s in a table of takeovers, with the time observed for those that did not
-// finish. It returns nil for any other column, and if all finished.
-func Censored(f frame.Frame, c frame.Column) (atLeast []float64) {
+// CensoredValues returns the values of takeover_s in a table of takeovers, with the time observed for those that did
+// not finish. It returns nil for any other column, and if all finished.
+func CensoredValues(f frame.Frame, c frame.Column) (atLeast []float64) {
 	if c.Name != "takeover_s" || RowNoun(f) != "takeovers" || !slices.Contains(RunCauses(f), unfinished) {
 		return nil
 	}
@@ -263,7 +263,7 @@ func Censored(f frame.Frame, c frame.Column) (atLeast []float64) {
 	return atLeast
 }
 
-// RowNoun returns what the rows of a table are, in the plural: "takeovers", "runs", "trials" or "rows".
+// RowNoun returns the plural noun for the rows of a table: "takeovers", "runs", "trials" or "rows".
 func RowNoun(f frame.Frame) string {
 	seed, _ := f.Column("seed")
 	switch {

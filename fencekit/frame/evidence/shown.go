@@ -137,7 +137,7 @@ func warnOfBounds(f frame.Frame, columns []frame.Column) []Caveat {
 		lows, highs := low.Floats(), high.Floats()
 		for row := range c.Len() {
 			from, to := lows[row], highs[row]
-			widerFrom, widerTo, why := Widened(from, to, c.Notes(row))
+			widerFrom, widerTo, why := Widen(from, to, c.Notes(row))
 			if !c.Role().Limit && !math.IsNaN(to) && (widerFrom < from || widerTo > to) {
 				reasons = append(reasons, why[0])
 				labels[why[0]] = append(labels[why[0]], c.Heading().Words)

@@ -50,9 +50,9 @@ func WarmUpClause(f frame.Frame) string {
 	return InRows(f, DescribeWarmUps(slices.Concat(byRow...)), func(row int) bool { return byRow[row] != nil })
 }
 
-// Unsettled returns the caveat for a measure that differs between the halves of the runs. setting is the parameter that
-// cures it.
-func Unsettled(measure string, first, second float64, setting string) Caveat {
+// UnsettledCaveat returns the caveat for a measure that differs between the halves of the runs. setting is the
+// parameter that cures it.
+func UnsettledCaveat(measure string, first, second float64, setting string) Caveat {
 	return Caveat{Fact: "the rates still change during a run, so they are not those of a long run",
 		Remedy: fmt.Sprintf("from the first half to the second, %s goes from %.4g to %.4g; raise %s until the "+
 			"results stop changing", measure, first, second, setting)}

@@ -45,7 +45,7 @@ func (t *Table) Across(name string) *Table {
 			wide.addHead(t, column, value)
 		}
 	}
-	place, rowOf := positions(values), map[string]int{}
+	place, rowOf := indexValues(values), map[string]int{}
 	for _, row := range t.Rows {
 		cells := sliceutil.Map(labels, func(column int) string { return row[column] })
 		key := fmt.Sprintf("%q", cells)
@@ -65,8 +65,8 @@ func (t *Table) Across(name string) *Table {
 	return wide.pick(sliceutil.Where(sliceutil.UpTo(len(wide.Head)), isKept))
 }
 
-// positions returns the index of each value.
-func positions(values []string) map[string]int {
+// indexValues returns the index of each value.
+func indexValues(values []string) map[string]int {
 	index := map[string]int{}
 	for i, value := range values {
 		index[value] = i
@@ -110,7 +110,7 @@ func (t *Table) withoutImplied(labels []int, at int) (kept []int, sentence strin
 	return kept, textutil.Capitalize(strings.Join(clauses, "; "))
 }
 
-// addHead adds the heading of a column that is otherwise like one of another table.
+// addHead adds a column heading. The column's other properties are copied from a column of another table.
 func (t *Table) addHead(from *Table, column int, head string) {
 	t.Head = append(t.Head, head)
 	t.Right = append(t.Right, from.Right[column])

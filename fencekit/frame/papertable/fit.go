@@ -75,17 +75,17 @@ func flushBefore(float int) string {
 // with some of the columns each.
 func (t *Table) fitWidth() (environment string, blocks []*Table) {
 	varying := t.WithoutConstants(func(column int) bool { return column < t.Labels })
-	forms := []*Table{t, varying, varying.narrowed()}
+	forms := []*Table{t, varying, varying.narrow()}
 	if form := firstFit(forms, columnWidth); form != nil {
 		return "table", []*Table{form}
 	}
 	if t.spans != nil && len(t.Rows)*len(t.measures()) <= mostStackedRows {
-		forms = append(forms, varying.stacked(), varying.stacked().narrowed())
+		forms = append(forms, varying.stackMeasures(), varying.stackMeasures().narrow())
 	}
 	if form := firstFit(forms, pageWidth); form != nil {
 		return "table*", []*Table{form}
 	}
-	return "table*", varying.narrowed().splitColumns(pageWidth, (*Table).columnWidth)
+	return "table*", varying.narrow().splitColumns(pageWidth, (*Table).columnWidth)
 }
 
 // firstFit returns the first form of a table that fits a width, with low headings if those fit too. It returns nil if
@@ -163,8 +163,8 @@ func (t *Table) WithoutConstants(movable func(column int) bool) *Table {
 	return varying
 }
 
-// narrowed puts each interval below its estimate, and wraps long text.
-func (t *Table) narrowed() *Table {
+// narrow returns a copy of the table with each interval below its estimate, and with long text wrapped.
+func (t *Table) narrow() *Table {
 	narrow := t.pick(sliceutil.UpTo(len(t.Head)))
 	for _, row := range narrow.Rows {
 		for i, cell := range row {

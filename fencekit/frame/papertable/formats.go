@@ -75,7 +75,7 @@ func (t *Table) Text() string {
 	t = new(*t)
 	t.Head = sliceutil.Map(t.Head, plain)
 	t.Rows = sliceutil.Map(t.Rows, func(row []string) []string { return sliceutil.Map(row, plain) })
-	text := strings.Join(sliceutil.Map(t.textBlocks(), (*Table).aligned), "\n")
+	text := strings.Join(sliceutil.Map(t.textBlocks(), (*Table).alignText), "\n")
 	for line := range strings.Lines(plain(t.Caption)) {
 		text += display.Hang(TextWidth, "", strings.TrimSpace(line))
 	}
@@ -97,8 +97,8 @@ func (t *Table) textWidths() []int {
 	}
 }
 
-// aligned returns the headings and the rows as text.
-func (t *Table) aligned() string {
+// alignText returns the headings and the rows as text.
+func (t *Table) alignText() string {
 	widths := t.textWidths()
 	var heads [][]string // from the bottom up
 	for i, head := range t.Head {

@@ -52,7 +52,7 @@ func FromFrame(f frame.Frame, o Options) *Table {
 			b.addCandidates(t, c)
 		}
 	}
-	t.Caption = textutil.Paragraph(f.Caption(), b.note(), b.candidates, boldNote)
+	t.Caption = textutil.Paragraph(f.Caption(), b.explainIntervals(), b.candidates, boldNote)
 	return t
 }
 
@@ -78,7 +78,7 @@ func newBuilder(f frame.Frame, o Options) *builder {
 	return b
 }
 
-// An intervalKind says what the limits in the column with a heading are.
+// intervalKind pairs the heading of a column with the meaning of its limits.
 type intervalKind struct{ heading, meaning string }
 
 func isNumeric(c frame.Column) bool { return c.Kind() != frame.String && c.Kind() != frame.Bool }
@@ -310,6 +310,6 @@ func plainFormat(values []float64, isParameter bool, n notation) func(float64) s
 		if x == 0 {
 			return "0"
 		}
-		return fixed(x, decimals)
+		return formatFixed(x, decimals)
 	}
 }

@@ -53,7 +53,7 @@ func (b *builder) intervalCells(c frame.Column, label frame.Heading, measure str
 		case !e.hasInterval():
 			cells[row] = plain(e.value)
 			if common != uneven && chosen == nil && !isTotal && e.value != 0 {
-				cells[row] = fixed(e.value, common)
+				cells[row] = formatFixed(e.value, common)
 			}
 			continue
 		case noEvent && e.high > 0 && isFinite(e.high), e.hasOnlyUpperLimit():
@@ -75,7 +75,7 @@ func (b *builder) intervalCells(c frame.Column, label frame.Heading, measure str
 		case typed && common != uneven:
 			cells[row] = e.withDecimals(n, common, false)
 		case typed:
-			cells[row] = n.exact(e.value) + brackets(e.low, e.high, n.exact)
+			cells[row] = n.exact(e.value) + formatBrackets(e.low, e.high, n.exact)
 		default:
 			cells[row] = e.inBrackets(n, common)
 		}
@@ -92,8 +92,8 @@ func (b *builder) intervalCells(c frame.Column, label frame.Heading, measure str
 	return cells
 }
 
-// meaningOfLimits says what the limits of a column are. It calls them a confidence interval only if their role has a
-// level.
+// meaningOfLimits returns the phrase that describes the limits of a column. It calls them a confidence interval only if
+// their role has a level.
 func (b *builder) meaningOfLimits(measure string) string {
 	if level := b.columns[measure+"_low"].Role().Level; level > 0 {
 		return textutil.Percent(level) + " confidence intervals"
@@ -103,8 +103,8 @@ func (b *builder) meaningOfLimits(measure string) string {
 
 const plainLimits = "lower and upper limits"
 
-// note explains the intervals that the table shows.
-func (b *builder) note() string {
+// explainIntervals returns the sentence that explains the intervals in the table.
+func (b *builder) explainIntervals() string {
 	meanings := sliceutil.Distinct(sliceutil.Map(b.intervals, func(k intervalKind) string { return k.meaning }))
 	explained := strings.Join(meanings, "")
 	if len(meanings) > 1 {

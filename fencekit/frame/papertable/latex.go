@@ -107,11 +107,11 @@ func (t *Table) padding(column int) []string {
 	}
 	widest := ""
 	for row := range t.Rows {
-		widest += without(tails[row], widest)
+		widest += removeCharacters(tails[row], widest)
 	}
 	for row, cell := range cells {
 		if tail, isEstimate := tails[row]; isEstimate {
-			pads[row] = without(widest, tail)
+			pads[row] = removeCharacters(widest, tail)
 		} else if pad, excess := []rune(widest), max(0, display.Width(cell)-front); cell != "" && excess < len(pad) {
 			pads[row] = string(pad[excess:])
 		}
@@ -121,8 +121,8 @@ func (t *Table) padding(column int) []string {
 
 var digit = lazyregexp.New(`\d`)
 
-// without removes from a text one occurrence of each character of another.
-func without(text, characters string) string {
+// removeCharacters removes from a text one occurrence of each character of another.
+func removeCharacters(text, characters string) string {
 	for _, r := range characters {
 		text = strings.Replace(text, string(r), "", 1)
 	}

@@ -11,7 +11,7 @@ import (
 func TestChosenAndAutomaticDecimalsRoundAlike(t *testing.T) {
 	for n := 5; n < 9000; n += 10 {
 		x := float64(n) / 1e4
-		if automatic, chosen := fixed(x, 3), withDecimals(x, 3, math.Round); automatic != chosen {
+		if automatic, chosen := formatFixed(x, 3), withDecimals(x, 3, math.Round); automatic != chosen {
 			t.Fatalf("%v is %s, but %s with chosen decimals", x, automatic, chosen)
 		}
 	}

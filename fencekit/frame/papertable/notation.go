@@ -2,7 +2,7 @@ package papertable
 
 import "math"
 
-// A notation says when numbers get a power of ten. All cells of a column share one, so that they can be compared.
+// notation determines when numbers get a power of ten. All cells of a column share one, so that they can be compared.
 type notation uint8
 
 const (

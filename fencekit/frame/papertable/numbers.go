@@ -24,7 +24,7 @@ func Short(x float64) string {
 	case size >= 1000 || x == math.Trunc(x) && size < 1e15:
 		return Whole(x)
 	case size >= 1:
-		return fixed(x, 1)
+		return formatFixed(x, 1)
 	}
 	return strconv.FormatFloat(x, 'g', max(2, arith.NinesDigits(x)), 64)
 }
@@ -37,10 +37,10 @@ func Limits(low, high float64, write func(float64) string) string {
 	if math.IsNaN(low) || math.IsNaN(high) {
 		return ""
 	}
-	return brackets(low, high, write)
+	return formatBrackets(low, high, write)
 }
 
-func brackets(low, high float64, write func(float64) string) string {
+func formatBrackets(low, high float64, write func(float64) string) string {
 	return " [" + write(low) + ", " + write(high) + "]"
 }
 
@@ -107,7 +107,7 @@ func (e estimate) inBrackets(n notation, least int) string {
 		e.value = 0
 	}
 	power := ""
-	scaled, common := e.scaled(n)
+	scaled, common := e.scale(n)
 	hasLeadingZeros := common != "" && e.value != 0 && math.Abs(scaled.value) < 0.01
 	if !scaled.hasSmall() && !hasLeadingZeros { // otherwise each number has a power of its own
 		e, power, n = scaled, common, decimal
@@ -115,7 +115,7 @@ func (e estimate) inBrackets(n notation, least int) string {
 	supported := max(least, arith.Decimals(e.low, e.high))
 	write := func(x float64) string {
 		if !isFinite(x) || x == 0 {
-			return fixed(x, 0)
+			return formatFixed(x, 0)
 		}
 		decimals := max(supported, 1-exponent(max(math.Abs(x), math.Abs(e.value))), -exponent(x))
 		if n.needsPower(math.Abs(x)) {
@@ -128,9 +128,9 @@ func (e estimate) inBrackets(n notation, least int) string {
 		if step := math.Pow10(-decimals); step > 1 || isNoShare {
 			x = math.Round(x/step) * step
 		}
-		return fixed(x, decimals)
+		return formatFixed(x, decimals)
 	}
-	return write(e.value) + brackets(e.low, e.high, write) + power
+	return write(e.value) + formatBrackets(e.low, e.high, write) + power
 }
 
 // UpperLimit writes a limit with two significant digits, or "none seen" if there is no finite limit. It rounds up, so
@@ -167,10 +167,10 @@ func (e estimate) isSymmetric() bool {
 // plusMinus writes the wider side of the interval with two significant digits or the column's decimals, and the value
 // with as many decimals.
 func (e estimate) plusMinus(n notation, least int) string {
-	e, power := e.scaled(n)
+	e, power := e.scale(n)
 	half := max(e.value-e.low, e.high-e.value)
 	decimals := max(least, 1-exponent(half))
-	text := fixed(e.value, decimals) + " ± " + fixed(half, decimals)
+	text := formatFixed(e.value, decimals) + " ± " + formatFixed(half, decimals)
 	if power != "" {
 		return "(" + text + ")" + power
 	}
@@ -190,30 +190,30 @@ func (e estimate) size() (size float64) {
 	return size
 }
 
-// scaled factors a power of ten out of the numbers if the notation has one. It returns that factor as text, or "".
-func (e estimate) scaled(n notation) (scaled estimate, power string) {
+// scale factors a power of ten out of the numbers if the notation has one. It returns that factor as text, or "".
+func (e estimate) scale(n notation) (scaled estimate, power string) {
 	size := e.size()
 	if size == 0 || !n.needsPower(size) {
 		return e, ""
 	}
 	k := max(exponent(size), -300) // a smaller power of ten is not a normal float
 	factor := math.Pow10(k)
-	return estimate{e.value / factor, e.low / factor, e.high / factor}, " × 10" + raised.Replace(strconv.Itoa(k))
+	return estimate{e.value / factor, e.low / factor, e.high / factor}, " × 10" + superscripts.Replace(strconv.Itoa(k))
 }
 
-var raised = strings.NewReplacer("-", "⁻", "0", "⁰", "1", "¹", "2", "²", "3", "³", "4", "⁴", "5", "⁵", "6", "⁶",
+var superscripts = strings.NewReplacer("-", "⁻", "0", "⁰", "1", "¹", "2", "²", "3", "³", "4", "⁴", "5", "⁵", "6", "⁶",
 	"7", "⁷", "8", "⁸", "9", "⁹")
 
 // significant writes a number with the given number of significant digits, and with all digits before the point.
 func (n notation) significant(x float64, digits int) string {
 	if !isFinite(x) || x == 0 {
-		return fixed(x, 0)
+		return formatFixed(x, 0)
 	}
-	e, power := estimate{value: x}.scaled(n)
-	return fixed(e.value, digits-1-exponent(e.value)) + power
+	e, power := estimate{value: x}.scale(n)
+	return formatFixed(e.value, digits-1-exponent(e.value)) + power
 }
 
-// exact writes a number as somebody would have typed it, without the errors of binary arithmetic.
+// exact writes a number as a user would have typed it, without the errors of binary arithmetic.
 func (n notation) exact(x float64) string { return n.significant(x, digitsIn(x)) }
 
 // digitsIn returns the number of significant digits that x needs, up to 12.
@@ -225,8 +225,8 @@ func digitsIn(x float64) int {
 	return len(strings.TrimRight(mantissa, "0")) - len(".")
 }
 
-// fixed writes a number with commas and the given number of decimals, or more if it would gain a nine.
-func fixed(x float64, decimals int) string {
+// formatFixed writes a number with commas and the given number of decimals, or more if it would gain a nine.
+func formatFixed(x float64, decimals int) string {
 	switch {
 	case math.IsNaN(x):
 		return missing

@@ -58,10 +58,10 @@ func (t *Table) spanRow() string {
 	return strings.Join(cells, " & ") + " \\\\\n" + rules + "\n"
 }
 
-// stacked returns a table with spans in a narrower form, in which the measures are below each other.
-func (t *Table) stacked() *Table {
+// stackMeasures returns a table with spans in a narrower form, in which the measures are below each other.
+func (t *Table) stackMeasures() *Table {
 	values := sliceutil.Distinct(sliceutil.Map(t.spans[t.Labels:], func(s span) string { return s.value }))
-	place := positions(values)
+	place := indexValues(values)
 	tall := &Table{Caption: t.Caption, Label: t.Label, Labels: t.Labels + 1,
 		Head:  slices.Concat([]string{"measure"}, t.Head[:t.Labels], values),
 		Right: slices.Concat([]bool{false}, t.Right[:t.Labels], slices.Repeat([]bool{true}, len(values)))}

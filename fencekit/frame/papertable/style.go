@@ -50,17 +50,17 @@ func neededDecimals(x float64, decimals int) int {
 // withDecimals writes a number with its neededDecimals.
 func withDecimals(x float64, decimals int, round func(float64) float64) string {
 	if !isFinite(x) || x == 0 {
-		return fixed(x, decimals)
+		return formatFixed(x, decimals)
 	}
 	decimals = neededDecimals(x, decimals)
 	scale := math.Pow10(min(decimals, 300))
-	return fixed(round(arith.Round(x*scale, 14))/scale, decimals)
+	return formatFixed(round(arith.Round(x*scale, 14))/scale, decimals)
 }
 
 // withDecimals writes the estimate with the author's decimals. It rounds limits outwards, so no interval narrows.
 func (e estimate) withDecimals(n notation, decimals int, plusMinus bool) string {
 	hasInterval := e.hasInterval()
-	e, power := e.scaled(n)
+	e, power := e.scale(n)
 	decimals = neededDecimals(e.value, decimals)
 	text := withDecimals(e.value, decimals, math.Round)
 	switch {
@@ -87,7 +87,7 @@ func (b *builder) findBold() (bold map[string][]bool, sentence string) {
 		if goal == "" || !isNumeric(c) {
 			continue
 		}
-		estimates, best := b.forComparison(c), "the lowest"
+		estimates, best := b.comparableEstimates(c), "the lowest"
 		if slices.ContainsFunc(estimates, estimate.hasInterval) {
 			overlaps = ", and any value whose interval overlaps that of the best"
 			isRounded = isRounded || b.o.Styles[name].Decimals != nil
@@ -99,7 +99,7 @@ func (b *builder) findBold() (bold map[string][]bool, sentence string) {
 			}
 		}
 		bold[name] = make([]bool, len(estimates))
-		groups, scope := b.comparedRows(byRow)
+		groups, scope := b.groupComparedRows(byRow)
 		for _, rows := range groups {
 			markLowest(bold[name], estimates, rows)
 		}
@@ -114,8 +114,8 @@ func (b *builder) findBold() (bold map[string][]bool, sentence string) {
 	return bold, "In bold: " + textutil.Join(phrases, "and") + overlaps
 }
 
-// comparedRows returns the groups of the frame's rows that each have a best one, and a phrase that names them.
-func (b *builder) comparedRows(byRow bool) (groups [][]int, scope string) {
+// groupComparedRows returns the groups of the frame's rows that each have a best one, and a phrase that names them.
+func (b *builder) groupComparedRows(byRow bool) (groups [][]int, scope string) {
 	all := sliceutil.UpTo(b.f.Rows())
 	across, ok := b.columns[b.o.Across]
 	if ok {
@@ -136,8 +136,9 @@ func (b *builder) comparedRows(byRow bool) (groups [][]int, scope string) {
 	return evidence.GroupRows(all, labels...), " in each row"
 }
 
-// forComparison returns the estimates of a column. A baseline is 0, and a value without an interval is its own limits.
-func (b *builder) forComparison(c frame.Column) []estimate {
+// comparableEstimates returns the estimates of a column. A baseline is 0, and a value without an interval is its own
+// limits.
+func (b *builder) comparableEstimates(c frame.Column) []estimate {
 	estimates := b.estimates(c, 1)
 	for row, isBaseline := range evidence.BaselineOf(b.f, c.Name).Rows {
 		switch e := &estimates[row]; {

@@ -79,7 +79,7 @@ func (b *builder) deviationCells(c frame.Column, label frame.Heading) []string {
 		case chosen != nil:
 			return plain(mean) + " ± " + plain(sd)
 		case !isFinite(mean+sd) || mean+sd == mean:
-			return n.significant(mean, 3) + " ± " + fixed(sd, 0)
+			return n.significant(mean, 3) + " ± " + formatFixed(sd, 0)
 		}
 		return estimates[row].plusMinus(n, common)
 	})

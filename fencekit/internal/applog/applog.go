@@ -90,7 +90,7 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// Options say what the names of a file mean. Upper and lower case in the file do not matter.
+// Options translate the column and event names of a file. Upper and lower case in the file do not matter.
 type Options struct {
 	// Map has entries FIELD=COLUMN. A log needs time, actor and event; ttl stands for until, and any other name is a field of events.
 	// A column of numbers may be given a unit, ttl=lease:s. Other columns keep their names, unless FIELD= leaves them out.
@@ -122,7 +122,7 @@ func (o Options) ReadAll(files ...File) (*trace.Log, error) {
 		return nil, err
 	}
 	if len(r.log.Events) == 0 {
-		return nil, fmt.Errorf("no row has a time, an actor and an event; the columns are %s", names(r.columns))
+		return nil, fmt.Errorf("no row has a time, an actor and an event; the columns are %s", quoteColumns(r.columns))
 	}
 	if err := cmp.Or(r.checkActors(), r.checkOffsets()); err != nil {
 		return nil, err
@@ -148,7 +148,7 @@ func (o Options) ReadAll(files ...File) (*trace.Log, error) {
 	return new(r.log), nil // a pointer into the reader would keep all of it in memory
 }
 
-// reader collects the events of files. Until its end, it counts lines through all of them.
+// reader collects the events of all files. Until its end, it counts lines through all of them.
 type reader struct {
 	log     trace.Log
 	mapped  []mapping
@@ -199,7 +199,7 @@ type cell struct {
 
 const noEvent = "skipped, since the row lacks a time, an actor or an event"
 
-// A record is the values of a row, and what is known about it besides.
+// record holds the values of a row and the data of its envelope.
 type record struct {
 	line       int // in its file
 	cells      []cell
@@ -214,12 +214,12 @@ type draft struct {
 	record
 }
 
-// take adds the event of a row.
-func (r *reader) take(row record) error {
+// addRow adds the event of a row.
+func (r *reader) addRow(row record) error {
 	if len(row.cells) > maxCells {
 		return fmt.Errorf("line %d: the row has %d values; must have at most %d", row.line, len(row.cells), maxCells)
 	}
-	d := draft{Event: trace.Event{Line: r.number(row.line), Fields: r.fields[:0]}, record: row}
+	d := draft{Event: trace.Event{Line: r.globalLine(row.line), Fields: r.fields[:0]}, record: row}
 	if len(row.cells) > 0 {
 		r.rows++
 		r.noteHost(cmp.Or(row.host, r.file.Host))
@@ -240,11 +240,12 @@ func (r *reader) take(row record) error {
 		r.assume(d.Line, noEvent)
 		return nil
 	}
-	d.Fields = append(make([]trace.Field, 0, len(d.Fields)+spare(d.Event)), d.Fields...)
+	d.Fields = append(make([]trace.Field, 0, len(d.Fields)+spareFields(d.Event)), d.Fields...)
 	return r.complete(&d)
 }
 
-// add places an event in time. A flaw refuses the file only if the row may tell of a lease or a known event.
+// add sets the time of an event and adds it to the log. A flaw refuses the file only if the row may tell of a lease or
+// a known event.
 func (r *reader) add(d *draft) error {
 	if d.flaw == nil && (d.Actor == "" || d.times.time.text == "") {
 		if d.Kind.Known() && r.incomplete == nil {
@@ -263,7 +264,7 @@ func (r *reader) add(d *draft) error {
 		return nil
 	}
 	err := fmt.Errorf("line %d: %w", d.line, d.flaw)
-	if r.matters(&d.Event) || d.First("token", "lock") != "" {
+	if r.isRelevant(&d.Event) || d.First("token", "lock") != "" {
 		return err
 	}
 	r.file.flaw = cmp.Or(r.file.flaw, err)
@@ -271,8 +272,8 @@ func (r *reader) add(d *draft) error {
 	return nil
 }
 
-// matters reports whether a row has a known event, or a word that may tell of a lease's beginning or loss.
-func (r *reader) matters(e *trace.Event) bool {
+// isRelevant reports whether a row has a known event, or a word that may mean the start or loss of a lease.
+func (r *reader) isRelevant(e *trace.Event) bool {
 	if e.Kind.Known() {
 		return true
 	}
@@ -280,15 +281,15 @@ func (r *reader) matters(e *trace.Event) bool {
 	return is == loses || is == unclear && lockWord.MatchString(string(e.Kind))
 }
 
-// set puts a cell where its field belongs.
+// set stores a cell in the event or in its times, according to its field.
 func (r *reader) set(e *trace.Event, times *timeCells, field string, c cell) error {
 	var before string
 	if of := times.of(field); of != nil {
 		before, *of = of.text, c
 	} else if field == "actor" {
-		before, e.Actor = e.Actor, c.kept()
+		before, e.Actor = e.Actor, c.intern()
 	} else if field == "event" {
-		c.text = string(r.kindOf(c.kept()))
+		c.text = string(r.kindOf(c.intern()))
 		if before = string(e.Kind); !e.Kind.Known() {
 			e.Kind = trace.Kind(c.text)
 		}
@@ -299,7 +300,7 @@ func (r *reader) set(e *trace.Event, times *timeCells, field string, c cell) err
 				r.assume(e.Line, "a fencing token is a whole number; if this is a random id, --map token= leaves it out")
 			}
 		}
-		e.Fields = append(e.Fields, trace.S(field, c.kept()))
+		e.Fields = append(e.Fields, trace.S(field, c.intern()))
 	}
 	switch {
 	case before == "" || before == c.text:
@@ -313,12 +314,12 @@ func (r *reader) set(e *trace.Event, times *timeCells, field string, c cell) err
 }
 
 func (r *reader) kindOf(word string) trace.Kind {
-	lower := plainWord(word)
+	lower := normalizeWord(word)
 	if kind, ok := r.words[lower]; ok {
 		r.seen[lower] = true
 		return kind
 	}
-	if message := plainWord(withoutLogger(lower)); r.words[message] != "" {
+	if message := normalizeWord(withoutLogger(lower)); r.words[message] != "" {
 		r.seen[message] = true
 		return r.words[message]
 	}

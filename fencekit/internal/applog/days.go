@@ -49,7 +49,7 @@ func (r *reader) alignDays() {
 	}
 	parts := partsOf(events, func(e *trace.Event) string { return e.Actor })
 	if len(parts) == 1 { // each file may have rows of the same store
-		parts = partsOf(events, named)
+		parts = partsOf(events, workerOf)
 	}
 	joined := slices.ContainsFunc(parts, func(p part) bool { return p.to-p.from >= day/2 }) || !isAscending(events)
 	if len(r.files) > 1 {

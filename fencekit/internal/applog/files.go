@@ -19,17 +19,17 @@ type File struct {
 	io.Reader
 }
 
-// source is a file while it is read.
+// source holds the state of a file while it is read.
 type source struct {
 	File
 	before, lines int   // how many lines the files before it have, and how many it has
 	reversed      bool  // its newest rows came first
 	flaw          error // of the first row that was skipped for one; it is the message if no row is left
-	lending
+	defaulting
 	order timestamp.Order // of its numeric dates
 }
 
-// readFiles goes by the names, so that the order in which files are given changes nothing.
+// readFiles reads the files in the order of their names, so that the order in which they are given changes nothing.
 func (r *reader) readFiles(files []File) error {
 	for _, f := range files {
 		r.files = append(r.files, &source{File: f, before: math.MaxInt})
@@ -55,24 +55,24 @@ func (r *reader) readFile() error {
 	if err := r.readRows(r.file.Reader); err != nil {
 		return err
 	}
-	if err := r.settle(true); err != nil {
+	if err := r.decideDefaults(true); err != nil {
 		return err
 	}
 	if len(r.log.Events) == first {
 		r.remarkOnFile("no row has a time, an actor and an event")
 		return r.file.flaw
 	}
-	r.turn(r.log.Events[first:])
+	r.putOldestFirst(r.log.Events[first:])
 	return nil
 }
 
-// number counts a line of the current file through all files.
-func (r *reader) number(line int) int {
+// globalLine converts a line number of the current file to one that counts through all files.
+func (r *reader) globalLine(line int) int {
 	r.file.lines = max(r.file.lines, line)
 	return r.file.before + line
 }
 
-// fileOf returns the file with a line that is counted through all files.
+// fileOf returns the file that contains a line from globalLine.
 func (r *reader) fileOf(line int) *source {
 	return r.files[sort.Search(len(r.files), func(i int) bool { return r.files[i].before >= line })-1]
 }

@@ -11,7 +11,7 @@ import (
 	"fence/fencekit/trace"
 )
 
-// hold is one turn of a worker at a lock, with what is known of it. All its numbers are rows, or none.
+// hold is one period in which a worker has a lock. All its numbers are rows, or none.
 //
 // Its worker certainly acted as holder from first to last. It may have done so from since to until; where one of these
 // is none and the row at that end is neither a grant nor an end, that reaches to the end of the log.
@@ -56,9 +56,9 @@ func (s *leases) formHolds() {
 		case r.role == takes:
 			s.grant(i)
 		case r.own && r.role != unrelated:
-			s.testify(i)
+			s.addOwnRow(i)
 		default:
-			s.hearsay(i)
+			s.addServerRow(i)
 		}
 		if kind := s.events[i].Kind; r.hold != nil && r.hold.closed == none &&
 			(kind == trace.KindRelease || kind == trace.KindExpire || kind == trace.KindRevoke) {
@@ -97,7 +97,7 @@ func (h *hold) lasts(row int) bool {
 	return h != nil && !h.end.ends() && h.worker.crashAfter(h.start) > row
 }
 
-// grant follows a grant.
+// grant handles the row of a grant.
 func (s *leases) grant(i int) {
 	e, r := &s.events[i], &s.rows[i]
 	h, k := r.track.hold, r.claim.lock
@@ -126,8 +126,8 @@ func (s *leases) grant(i int) {
 
 func (s *leases) hasBegin(h *hold) bool { return h.first != none && s.rows[h.first].role == begins }
 
-// hearsay follows a row that the service or the store logged. It extends no hold.
-func (s *leases) hearsay(i int) {
+// addServerRow handles a row that the service or the store logged. It extends no hold.
+func (s *leases) addServerRow(i int) {
 	e, r := &s.events[i], &s.rows[i]
 	if partyOf(e.Kind) == "" {
 		return
@@ -141,8 +141,8 @@ func (s *leases) hearsay(i int) {
 	}
 }
 
-// testify follows a row that a worker logged about itself.
-func (s *leases) testify(i int) {
+// addOwnRow handles a row that a worker logged about itself.
+func (s *leases) addOwnRow(i int) {
 	e, r := &s.events[i], &s.rows[i]
 	h := r.track.hold
 	mere := r.role == works || r.role == unclear || e.Kind == trace.KindAbort // others than holders log such rows too
@@ -237,7 +237,7 @@ func (s *leases) showsNewHold(i int) bool {
 	return !r.role.ends() && r.ended || h.end == releases && (r.role == releases || h.unmatched)
 }
 
-// extend adds a row of its worker to a hold.
+// extend adds a row of the hold's worker to the hold.
 func (s *leases) extend(h *hold, i int) {
 	e, r := &s.events[i], &s.rows[i]
 	if h.first == none || r.role == begins {

@@ -13,51 +13,52 @@ import (
 	"fence/internal/input/textfile"
 )
 
-// hosts are what is known of those who wrote the files.
+// hosts holds what is known about the hosts that wrote the files.
 type hosts struct {
 	offsets          map[string]time.Duration
 	stamped          map[string]bool // those with a row, if there are offsets
-	anyHost, anyTime bool            // a file or an envelope has one to lend
+	anyHost, anyTime bool            // a file or an envelope supplies one
 	firstHost        string
 	severalHosts     bool
 }
 
-// lending decides about rows without a known event that lack an actor or a time. Beside rows that have both, they are
-// the chatter of libraries. In a file whose events borrow them, they borrow too.
-type lending struct {
-	decided, lends bool
-	waiting        []draft // until it is decided
+// defaulting decides whether rows without a known event that lack an actor or a time get those of their envelope or
+// file. They do if the file's events need them too. Beside rows that have both, they are only the output of libraries.
+type defaulting struct {
+	decided, usesDefaults bool
+	waiting               []draft // until it is decided
 }
 
 // complete adds an event, with the host and time of its envelope or file where it has none.
 func (r *reader) complete(d *draft) error {
 	r.anyHost, r.anyTime = r.anyHost || d.host != "", r.anyTime || d.time != ""
 	whole := d.Actor != "" && d.times.time.text != ""
-	matters := !whole && r.matters(&d.Event)
+	matters := !whole && r.isRelevant(&d.Event)
 	if !r.file.decided {
 		if !whole && !matters && d.host+d.time+r.file.Host != "" {
 			r.file.waiting = append(r.file.waiting, *d)
 			return nil
 		}
 		if whole || matters {
-			if err := r.settle(matters); err != nil {
+			if err := r.decideDefaults(matters); err != nil {
 				return err
 			}
 		}
 	}
-	if r.file.lends = r.file.lends || matters; r.file.lends && !whole {
-		r.lend(d)
+	if r.file.usesDefaults = r.file.usesDefaults || matters; r.file.usesDefaults && !whole {
+		r.applyDefaults(d)
 	}
 	return r.add(d)
 }
 
-// settle decides whether the file lends, and adds the rows that have waited for that.
-func (r *reader) settle(lends bool) error {
+// decideDefaults decides whether the file's rows get a default actor and time, and adds the rows that have waited for
+// that.
+func (r *reader) decideDefaults(usesDefaults bool) error {
 	waiting := r.file.waiting
-	r.file.lending = lending{decided: true, lends: lends}
+	r.file.defaulting = defaulting{decided: true, usesDefaults: usesDefaults}
 	for i := range waiting {
-		if lends {
-			r.lend(&waiting[i])
+		if usesDefaults {
+			r.applyDefaults(&waiting[i])
 		}
 		if err := r.add(&waiting[i]); err != nil {
 			return err
@@ -66,7 +67,7 @@ func (r *reader) settle(lends bool) error {
 	return nil
 }
 
-func (r *reader) lend(d *draft) {
+func (r *reader) applyDefaults(d *draft) {
 	if host := cmp.Or(d.host, r.file.Host); d.Actor == "" && host != "" {
 		d.Actor = strings.Clone(host)
 		r.assume(d.Line, "the row names no actor: its host is used as the actor")
@@ -109,18 +110,19 @@ func (r *reader) identifiesHolds(c *column) bool {
 	return c.rows < r.rows && rarelyRepeats && (r.severalHosts || !r.anyHost && len(c.values) >= manyValues)
 }
 
-// checkActors refuses to take one host for all rows if a column may name several workers: one actor never overlaps.
+// checkActors returns an error if one host would be the actor of all rows although a column may name several workers.
+// That would hide every overlap.
 func (r *reader) checkActors() error {
 	events := r.log.Events
 	other := func(e trace.Event) bool { return e.Actor != events[0].Actor }
 	if r.has("actor") || r.maps("actor") || slices.ContainsFunc(events, other) {
 		return nil
 	}
-	for _, entry := range r.suggest() {
+	for _, entry := range r.suggestMap() {
 		if strings.HasPrefix(entry, "actor=") {
 			return fmt.Errorf("cannot tell which column holds the actor; the columns are %s; "+
-				"name it, as in --map %s, or use --map actor= to take the host as the actor", names(r.columns),
-				display.ShellList(r.suggest()...))
+				"name it, as in --map %s, or use --map actor= to take the host as the actor", quoteColumns(r.columns),
+				display.ShellList(r.suggestMap()...))
 		}
 	}
 	return nil
@@ -131,7 +133,7 @@ func (r *reader) checkOffsets() error {
 		if !r.stamped[host] {
 			known := slices.Sorted(maps.Keys(r.stamped))
 			return fmt.Errorf("offset: no row comes from the host %q; the hosts are %s", textfile.Clip(host),
-				quoted(known))
+				quoteNames(known))
 		}
 		r.remark("%v is added to the times of %q", r.offsets[host], textfile.Clip(host))
 	}

@@ -13,7 +13,7 @@ import (
 // handover is how late a worker may log its release. It does so when the reply arrives, and by then the next may have logged its grant.
 const handover = 100 * time.Millisecond
 
-// assumptions are the events that a hold needs and no row shows.
+// assumptions holds the events that a hold needs and no row shows.
 type assumptions struct {
 	replaces *hold // whose lease ends with this one's grant
 
@@ -50,7 +50,7 @@ func (s *leases) addImplied() {
 	all(func(kind trace.Kind, h *hold, row int) {
 		e := s.events[row]
 		if h != nil {
-			e = s.implied(kind, h, e)
+			e = s.makeImplied(kind, h, e)
 		}
 		e.Seq = len(s.log.Events)
 		s.log.Events = append(s.log.Events, e)
@@ -86,11 +86,11 @@ func (s *leases) decideImplied() (early []*hold) {
 		h.lock.hold = nil
 	}
 	for _, h := range early {
-		s.succeed(h, 0)
+		s.handOver(h, 0)
 	}
 	for i, r := range s.rows {
 		if r.hold != nil && r.hold.grantedAt(i) {
-			s.succeed(r.hold, i)
+			s.handOver(r.hold, i)
 		}
 	}
 	return early
@@ -106,9 +106,9 @@ func (h *hold) grantedAt(row int) bool {
 	return h.grant == row || h.start == row && h.needsGrant && !h.grantedBefore
 }
 
-// succeed decides what becomes of the lease before a hold that is granted in a row. Without an end, every change of
-// holder would be drawn as the takeover of a valid lease.
-func (s *leases) succeed(h *hold, row int) {
+// handOver decides how the previous lease ends when a hold is granted in a row. Without an end, every change of holder
+// would be drawn as the takeover of a valid lease.
+func (s *leases) handOver(h *hold, row int) {
 	old := h.lock.hold
 	if h.lock.hold = h; old == nil || old.closed != none && old.closed < row {
 		return
@@ -124,7 +124,7 @@ func (s *leases) succeed(h *hold, row int) {
 	}
 }
 
-// lateness is how late a release may be logged. Times that count from a start come from a test, not from workers.
+// lateness returns how late a release may be logged. Times that count from a start come from a test, not from workers.
 func (s *leases) lateness() time.Duration {
 	if s.log.Header.Origin.IsZero() {
 		return 0
@@ -132,7 +132,7 @@ func (s *leases) lateness() time.Duration {
 	return handover
 }
 
-// replace ends the lease before that of a hold.
+// replace adds the events that end the lease before a hold.
 func (s *leases) replace(h *hold, row int, add func(trace.Kind, *hold, int)) {
 	switch old := h.replaces; {
 	case old == nil:
@@ -176,8 +176,8 @@ func (s *leases) expand(row int, add func(trace.Kind, *hold, int)) {
 	}
 }
 
-// implied returns an event of a hold at the time of a row.
-func (s *leases) implied(kind trace.Kind, h *hold, row trace.Event) trace.Event {
+// makeImplied returns an event of a hold at the time of a row.
+func (s *leases) makeImplied(kind trace.Kind, h *hold, row trace.Event) trace.Event {
 	e := trace.Event{At: row.At, Clock: row.At, Line: row.Line, Actor: service, Kind: kind}
 	fields, ofEnd := s.fieldsOf(h)
 	switch kind {
@@ -226,7 +226,7 @@ func (s *leases) fieldsOf(h *hold) (common, ofEnd []trace.Field) {
 	return slices.Clip(h.fields[:h.common]), slices.Clip(h.fields[1:])
 }
 
-// boundBegin adds what is not known about the begin of a hold.
+// boundBegin adds the fields that give the uncertainty of a hold's begin.
 func (s *leases) boundBegin(h *hold, fields []trace.Field) []trace.Field {
 	if !h.certain {
 		fields = append(fields, trace.S("perhaps", "1"))
@@ -237,7 +237,7 @@ func (s *leases) boundBegin(h *hold, fields []trace.Field) []trace.Field {
 	return fields
 }
 
-// boundEnd adds what is not known about the end of a hold. Only an end by a release has the field earliest.
+// boundEnd adds the fields that give the uncertainty of a hold's end. Only an end by a release has the field earliest.
 func (s *leases) boundEnd(h *hold, fields []trace.Field) []trace.Field {
 	last := max(h.last, h.start)
 	switch h.end {

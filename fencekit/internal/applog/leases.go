@@ -9,13 +9,13 @@ import (
 	"fence/fencekit/trace"
 )
 
-// The actors that workers tell of without naming them.
+// The actors that the rows of workers imply, but do not name.
 const (
 	service = "lock service"
 	store   = "store"
 )
 
-// none stands for no row.
+// none is the index of a row that does not exist.
 const none = -1
 
 func givesLease(k trace.Kind) bool {
@@ -39,8 +39,9 @@ func atStore(k trace.Kind) bool {
 	return k == trace.KindApplied || k == trace.KindRefused || k == trace.KindRead
 }
 
-// spare returns how many fields a row usually gains: its worker, and the object of a write. Without room, each would be copied.
-func spare(e trace.Event) int {
+// spareFields returns how many fields a row usually gains: its worker, and the object of a write. Without room, each
+// would be copied.
+func spareFields(e trace.Event) int {
 	if e.Kind == trace.KindApplied && e.First("lock") != "" {
 		return 2
 	} else if partyOf(e.Kind) != "" {
@@ -49,7 +50,8 @@ func spare(e trace.Event) int {
 	return 0
 }
 
-// leases turns what workers log about themselves into the events of a lock service and a store, which the audit judges.
+// leases converts the rows that workers log about themselves into the events of a lock service and a store, for the
+// audit.
 type leases struct {
 	*reader
 	events []trace.Event // one for each row
@@ -67,9 +69,9 @@ type leases struct {
 	workersWrite   bool
 }
 
-// row is what is known of a row beside its event.
+// row holds the state of a row that its event lacks.
 type row struct {
-	named *actor // see [leases.namedIn]
+	named *actor // see [leases.workerAt]
 	claim *claim // nil if it is about no lock
 	track *track
 	hold  *hold
@@ -82,7 +84,7 @@ type row struct {
 	dropped bool // it repeats another
 }
 
-// lock is what the rows show of one lock.
+// lock holds the state of one lock.
 type lock struct {
 	name   string
 	leased bool  // the log has a grant or a renewal of it
@@ -99,17 +101,19 @@ type lock struct {
 // isTimeline reports whether the rows have the service's grants and the clients' begins. Such a table is complete.
 func isTimeline(events []trace.Event) bool {
 	return slices.ContainsFunc(events, func(e trace.Event) bool { return e.Kind == trace.KindBegin }) &&
-		slices.ContainsFunc(events, func(e trace.Event) bool { return e.Kind == trace.KindGrant && named(&e) != e.Actor })
+		slices.ContainsFunc(events, func(e trace.Event) bool {
+			return e.Kind == trace.KindGrant && workerOf(&e) != e.Actor
+		})
 }
 
-// isOfLease reports whether an event tells of a lock. Transactions read too, and stores of versions refuse.
+// isOfLease reports whether an event is about a lock. Transactions read too, and stores of versions refuse.
 func isOfLease(e trace.Event) bool {
 	return e.Kind == trace.KindGrant ||
 		(partyOf(e.Kind) != "" || e.Kind == trace.KindBegin) && e.First("txn", "ver", "span") == ""
 }
 
-// named returns the worker that a row names, or else its actor.
-func named(e *trace.Event) string {
+// workerOf returns the worker that a row names, or else its actor.
+func workerOf(e *trace.Event) string {
 	if e.Kind == trace.KindGrant {
 		return cmp.Or(e.First("to", "by"), e.Actor)
 	}
@@ -132,7 +136,7 @@ func (r *reader) completeLeases() {
 	for _, k := range s.locks {
 		k.claims = nil // each row has its claim now
 	}
-	s.layTracks()
+	s.assignTracks()
 	s.formHolds()
 	s.completeRows()
 	s.addImplied()

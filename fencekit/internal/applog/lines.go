@@ -22,35 +22,35 @@ func (r *reader) split(row *record, line envelope.Line, form form) (err error) {
 	case line.Cut:
 		return fmt.Errorf("the line is longer than %d bytes", envelope.MaxLine)
 	case strings.HasPrefix(text, `{"`), form == asJSON && (strings.Contains(text, "{") || !r.namesEvent(text, "=")):
-		err = r.jsonCells(row, text, line.Key)
+		err = r.addJSONCells(row, text, line.Key)
 	default:
-		err = r.logfmtCells(row, text, line.Key)
+		err = r.addLogfmtCells(row, text, line.Key)
 	}
-	if line.Object != "" && r.outerCells(row, line) {
+	if line.Object != "" && r.addOuterCells(row, line) {
 		return nil
 	}
 	return err
 }
 
-// inner returns the column of a key. The map may name it by its path in the envelope, log.worker.
-func (r *reader) inner(envelopeKey, name string) *column {
+// innerColumn returns the column of a key. The map may name it by its path in the envelope, log.worker.
+func (r *reader) innerColumn(envelopeKey, name string) *column {
 	if envelopeKey != "" && r.inMap(envelopeKey+"."+name) {
 		name = envelopeKey + "." + name
 	}
 	return r.column(name)
 }
 
-// outerCells adds the fields of the envelope that the map names and the line lacks. If the event is among them, the
+// addOuterCells adds the fields of the envelope that the map names and the line lacks. If the event is among them, the
 // envelope is the row, which it reports.
-func (r *reader) outerCells(row *record, line envelope.Line) (isRow bool) {
+func (r *reader) addOuterCells(row *record, line envelope.Line) (isRow bool) {
 	event := r.columnOf("event")
 	if !hasField(row.cells, "event") {
-		members("", line.Object, func(name, _ string) { isRow = isRow || strings.EqualFold(name, event) })
+		walkMembers("", line.Object, func(name, _ string) { isRow = isRow || strings.EqualFold(name, event) })
 	}
 	if isRow {
 		row.cells = row.cells[:0]
 	}
-	members("", line.Object, func(name, value string) {
+	walkMembers("", line.Object, func(name, value string) {
 		if name == line.Key {
 			value = line.Text
 		}
@@ -69,7 +69,7 @@ type lineDecoder struct {
 	size int
 }
 
-func (d *lineDecoder) on(line string) *logfmt.Decoder {
+func (d *lineDecoder) feed(line string) *logfmt.Decoder {
 	if len(line) >= d.size || d.Err() != nil {
 		d.size = 2 * (len(line) + 1)
 		d.Decoder = logfmt.NewDecoderSize(&d.in, d.size)
@@ -79,25 +79,25 @@ func (d *lineDecoder) on(line string) *logfmt.Decoder {
 	return d.Decoder
 }
 
-// logfmtCells also takes what stands before the first key: a time as the column time, and a message as msg, unless the
-// line has such keys.
-func (r *reader) logfmtCells(row *record, line, envelopeKey string) error {
+// addLogfmtCells adds the cells of a line of logfmt. Before the first key, a time becomes the column time and a message
+// the column msg, unless the line has such keys.
+func (r *reader) addLogfmtCells(row *record, line, envelopeKey string) error {
 	stamp, message, keys := cutLead(line)
-	d := r.decoder.on(keys)
+	d := r.decoder.feed(keys)
 	for d.ScanRecord(); d.ScanKeyval(); {
 		if d.Value() == nil {
 			continue
 		}
 		c := r.byName[string(d.Key())] // which copies nothing
 		if c == nil || envelopeKey != "" {
-			c = r.inner(envelopeKey, string(d.Key()))
+			c = r.innerColumn(envelopeKey, string(d.Key()))
 		}
 		row.cells = append(row.cells, cell{c, string(d.Value())})
 	}
 	// Without a map, msg names a message that was sent; and words without keys may be a line of a stack trace.
 	wanted := r.inMap("msg") || r.inMap(envelopeKey+".msg") || !r.maps("event")
 	if message != "" && wanted && !hasField(row.cells, "event") && (keys != "" || r.kindOf(message).Known()) {
-		row.cells = append(row.cells, cell{r.inner(envelopeKey, "msg"), message})
+		row.cells = append(row.cells, cell{r.innerColumn(envelopeKey, "msg"), message})
 	}
 	// A stamp without a year is worth less than that of an envelope.
 	if stamp != "" && !strings.Contains(line, " time=") &&
@@ -171,9 +171,9 @@ func lacksYear(text string) bool {
 	return s.Has == timestamp.MonthAndDay
 }
 
-// objectAt returns where the JSON object begins that ends a line, or -1. What stands before it may have braces too, but
+// findObject returns the index of the JSON object that ends a line, or -1. The text before it may have braces too, but
 // an object inside a broken one does not count.
-func objectAt(line string) int {
+func findObject(line string) int {
 	for at, tries := 0, 0; tries < 8; at, tries = at+1, tries+1 {
 		i := strings.IndexByte(line[at:], '{')
 		if i < 0 {
@@ -188,27 +188,27 @@ func objectAt(line string) int {
 	return -1
 }
 
-func (r *reader) jsonCells(row *record, line, envelopeKey string) error {
-	at := objectAt(line)
+func (r *reader) addJSONCells(row *record, line, envelopeKey string) error {
+	at := findObject(line)
 	if at < 0 {
 		return errors.New("must be one complete JSON object")
 	}
 	if stamp, _ := cutTime(line[:at]); stamp != "" {
 		row.time = stamp
 	}
-	members("", line[at:], func(name, value string) {
-		row.cells = append(row.cells, cell{r.inner(envelopeKey, name), value})
+	walkMembers("", line[at:], func(name, value string) {
+		row.cells = append(row.cells, cell{r.innerColumn(envelopeKey, name), value})
 	})
 	return nil
 }
 
-// members names the members of inner objects by their path, lock.token. Below a long path they stay JSON, which bounds
-// the work.
-func members(path, object string, add func(name, value string)) {
+// walkMembers calls add for each member of an object, and names those of inner objects by their path, such as
+// lock.token. Below a long path they stay JSON, which bounds the work.
+func walkMembers(path, object string, add func(name, value string)) {
 	for key, value := range jsonobject.Members(object) {
 		switch {
 		case value[0] == '{' && len(path)+len(key) < 64:
-			members(path+key+".", value, add)
+			walkMembers(path+key+".", value, add)
 			continue
 		case value[0] == '"':
 			value = jsonobject.Unquote(value)

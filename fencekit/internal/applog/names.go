@@ -44,8 +44,8 @@ type column struct {
 // maxValues is how many different values a column remembers.
 const maxValues = 1000
 
-// kept returns the text of a cell in memory of its own, so that an event does not keep its whole line alive.
-func (c cell) kept() string {
+// intern returns a shared copy of the cell's text, so that an event does not keep its whole line alive.
+func (c cell) intern() string {
 	text, ok := c.values[c.text]
 	if !ok {
 		if text = strings.Clone(c.text); len(c.values) < maxValues {
@@ -88,7 +88,7 @@ func (r *reader) maps(field string) bool {
 	return slices.ContainsFunc(r.mapped, func(m mapping) bool { return m.field == field })
 }
 
-// columnOf returns the name of the column that stands for a field.
+// columnOf returns the name of the column that holds a field.
 func (r *reader) columnOf(field string) string {
 	if i := slices.IndexFunc(r.mapped, func(m mapping) bool { return m.field == field }); i >= 0 {
 		return r.mapped[i].column
@@ -101,7 +101,8 @@ func (r *reader) inMap(name string) bool {
 	return slices.ContainsFunc(r.mapped, func(m mapping) bool { return strings.EqualFold(m.column, name) })
 }
 
-// fieldsOf returns what a cell stands for. Of several files, one may have our own name where the map has another's.
+// fieldsOf returns the fields that a cell holds. Of several files, one may have our own name where the map has
+// another's.
 func (r *reader) fieldsOf(c cell, row []cell) []string {
 	if c.own != nil && len(r.files) > 1 && !hasField(row, c.own[0]) {
 		return c.own
@@ -134,11 +135,11 @@ func (r *reader) setWords(entries []string) error {
 
 func cutWord(entry string) (string, trace.Kind) {
 	i := strings.LastIndexByte(entry, '=')
-	return plainWord(entry[:max(i, 0)]), trace.Kind(strings.TrimSpace(entry[i+1:]))
+	return normalizeWord(entry[:max(i, 0)]), trace.Kind(strings.TrimSpace(entry[i+1:]))
 }
 
-// plainWord makes "Lock acquired." and "lock acquired" the same.
-func plainWord(word string) string { return strings.ToLower(strings.Trim(word, " .")) }
+// normalizeWord returns a word in lower case and without a full stop, so that "Lock acquired." equals "lock acquired".
+func normalizeWord(word string) string { return strings.ToLower(strings.Trim(word, " .")) }
 
 // withUnit matches our own names with a unit behind them: time_ms, ttl (s).
 var withUnit = lazyregexp.New(`^(time|until|ttl|clock)[\W_]*(?:[mnuµ]?s|secs?|seconds|millis)\W*$`)
@@ -176,8 +177,9 @@ func (r *reader) lacks(field string) bool {
 	return !r.has(field) && !(field == "actor" && r.anyHost) && !(field == "time" && r.anyTime)
 }
 
-// usual are parts of the names that other logs have for our fields, the likeliest first. They are only ever suggested.
-var usual = [][]string{
+// usualNames are parts of the names that other logs have for our fields, the likeliest first. They are only ever
+// suggested.
+var usualNames = [][]string{
 	{"time", "time", "stamp", "ts", "date", "when", "_at"},
 	{"actor", "worker", "client", "actor", "holder", "owner", "node", "pod", "host", "instance", "process", "thread", "service", "who"},
 	{"event", "action", "event", "kind", "op", "what", "type", "msg", "message"},
@@ -188,9 +190,9 @@ var usual = [][]string{
 	{"thread", "thread", "goroutine"},
 }
 
-// suggest returns entries of a map for the fields that no column stands for.
-func (r *reader) suggest() (entries []string) {
-	for _, u := range usual {
+// suggestMap returns map entries for the fields that have no column.
+func (r *reader) suggestMap() (entries []string) {
+	for _, u := range usualNames {
 		field, name := u[0], ""
 		for _, part := range u[1:] {
 			for _, c := range r.columns {
@@ -212,8 +214,8 @@ func (r *reader) suggest() (entries []string) {
 	return entries
 }
 
-// epochColumn returns the name of an unmapped column that numbers the terms of a lock's holders, or "". Unlike the
-// names in usual, these must match in full: epoch_ms and terminal are not tokens.
+// epochColumn returns the name of an unmapped column that numbers the terms of a lock's holders, or "". Unlike
+// usualNames, these must match in full: epoch_ms and terminal are not tokens.
 func (r *reader) epochColumn() string {
 	names := []string{"epoch", "term", "generation"}
 	for _, c := range r.columns {
@@ -233,12 +235,12 @@ func (c *column) hasUnixTime() bool {
 	return false
 }
 
-// checkColumns says what the file lacks, and what it has.
+// checkColumns returns an error if the file lacks a needed column. The error lists the columns that it has.
 func (r *reader) checkColumns() error {
 	for _, m := range r.mapped {
 		if m.column != "" && !r.has(m.field) && (m.column != "time" || r.lacks(m.field)) {
 			return fmt.Errorf("map: there is no column %q for %s; must be FIELD=COLUMN, where COLUMN is one of %s",
-				textfile.Clip(m.column), m.field, names(r.columns))
+				textfile.Clip(m.column), m.field, quoteColumns(r.columns))
 		}
 	}
 	missing := sliceutil.Where(needed, func(field string) bool { return r.lacks(field) })
@@ -246,12 +248,12 @@ func (r *reader) checkColumns() error {
 		return nil
 	}
 	err := fmt.Errorf("the columns are %s; name the column for %s, as in --map %s and map the log's words to "+
-		"events, as in --words %s", names(r.columns), strings.Join(missing, ", "),
-		display.ShellList(r.suggest()...), r.suggestWords())
-	if r.lockCandidates(r.suggest()) != nil {
+		"events, as in --words %s", quoteColumns(r.columns), strings.Join(missing, ", "),
+		display.ShellList(r.suggestMap()...), r.suggestWords())
+	if r.lockCandidates(r.suggestMap()) != nil {
 		err = fmt.Errorf("%w; if the log has several locks, map lock=COLUMN too", err)
 	}
-	if slices.Contains(r.suggest(), "actor=COLUMN") && len(r.files) == 1 {
+	if slices.Contains(r.suggestMap(), "actor=COLUMN") && len(r.files) == 1 {
 		err = fmt.Errorf("%w; if each worker has its own file, give all the files, and their names are the actors", err)
 	}
 	if r.mapped == nil && (len(r.columns) < len(needed) || r.has("at_ns")) { // the latter is our NDJSON without its header
@@ -262,7 +264,7 @@ func (r *reader) checkColumns() error {
 
 // withGuess adds the suggested options to an error, if the user gave none and they have no placeholder.
 func (r *reader) withGuess(err error) error {
-	entries := r.suggest()
+	entries := r.suggestMap()
 	words, others := r.guessWords()
 	isOpen := func(entry string) bool { return strings.HasSuffix(entry, "=COLUMN") }
 	if r.mapped != nil || len(r.words) > 0 || words == nil || slices.ContainsFunc(entries, isOpen) {
@@ -288,30 +290,30 @@ func (r *reader) lockCandidates(suggested []string) (unused []string) {
 		if holds(c, "lock") {
 			return nil
 		}
-		if c.name != "" && !slices.ContainsFunc(usual, func(u []string) bool { return holds(c, u[0]) }) {
+		if c.name != "" && !slices.ContainsFunc(usualNames, func(u []string) bool { return holds(c, u[0]) }) {
 			unused = append(unused, c.name)
 		}
 	}
 	return unused
 }
 
-func names(columns []*column) string {
-	return quoted(sliceutil.Map(columns, func(c *column) string { return c.name }))
+func quoteColumns(columns []*column) string {
+	return quoteNames(sliceutil.Map(columns, func(c *column) string { return c.name }))
 }
 
-// quoted lists the first few of a user's names.
-func quoted(all []string) string {
+// quoteNames returns the first few of a user's names as a quoted list.
+func quoteNames(all []string) string {
 	names := sliceutil.Map(all, func(name string) string { return strconv.Quote(textfile.Clip(name)) })
 	return cmp.Or(textutil.Few(names, 20, ""), "none")
 }
 
-// remarkOnNames tells of columns and words that the options may have missed.
+// remarkOnNames adds remarks on the columns and words that the options may have missed.
 func (r *reader) remarkOnNames(o Options) {
 	kept := sliceutil.Where(r.columns, func(c *column) bool { return !c.mapped && c.fields != nil && !slices.Contains(needed, c.fields[0]) })
 	if len(kept) > 0 && o.Map != nil {
-		r.remark("columns that --map does not mention keep their own names: %s", names(kept))
+		r.remark("columns that --map does not mention keep their own names: %s", quoteColumns(kept))
 	}
-	if more := r.suggest(); more != nil && r.log.IsLease() {
+	if more := r.suggestMap(); more != nil && r.log.IsLease() {
 		r.remark("consider adding %s to --map", strings.Join(more, ","))
 	}
 	for _, entry := range o.Words {

@@ -10,8 +10,8 @@ import (
 	"fence/fencekit/trace"
 )
 
-// turn puts the events of a file oldest first.
-func (r *reader) turn(events []trace.Event) {
+// putOldestFirst reverses the events of a file if the newest come first.
+func (r *reader) putOldestFirst(events []trace.Event) {
 	if r.file.reversed = !isAscending(events) && r.isNewestFirst(events); r.file.reversed {
 		slices.Reverse(events)
 		r.remarkOnFile("the newest rows come first: they are sorted by time, and rows with equal times are read " +
@@ -29,7 +29,8 @@ func (r *reader) sort() {
 	}
 	sorted := isAscending(events)
 	// Hosts share no start to count from. So one program wrote such times, unless the rows come actor by actor.
-	r.stamps.inOrder = sorted && len(r.files) == 1 && r.log.Header.Origin.IsZero() && len(partsOf(events, named)) == 1
+	r.stamps.inOrder = sorted && len(r.files) == 1 && r.log.Header.Origin.IsZero() &&
+		len(partsOf(events, workerOf)) == 1
 	if !sorted {
 		if !newestFirst && len(r.files) == 1 {
 			r.remark("the rows are not in order: they are sorted by time")
@@ -85,8 +86,8 @@ func (r *reader) isNewestFirst(events []trace.Event) bool {
 	return own < 0 || own == 0 && all < 0 && (grants < 0 || !slices.ContainsFunc(events, isOfLease))
 }
 
-// putStartsLast serves the files of one actor that are joined in any order. If one file begins within the time stamp at
-// which another ends, its rows come second. Seq holds the rank.
+// putStartsLast orders the rows of one actor's files, which may be joined in any order. If one file begins within the
+// time stamp at which another ends, its rows come second. Seq holds the rank.
 func putStartsLast(events []trace.Event) {
 	type file struct{ start, last time.Duration }
 	files := map[string]file{}
@@ -118,15 +119,16 @@ func (r *reader) breakTie(rows []trace.Event) []trace.Event {
 		for to < len(rows) && rows[to].Actor == rows[from].Actor {
 			to++
 		}
-		kept = append(kept, rank(r.withoutRepeats(rows[from:to]))...)
+		kept = append(kept, rankRows(r.withoutRepeats(rows[from:to]))...)
 	}
 	slices.SortStableFunc(kept, func(a, b trace.Event) int { return cmp.Compare(a.Seq, b.Seq) })
 	return kept
 }
 
-// rank puts into Seq the places of one actor's rows among all of their time: by token, or else first what ends an older
-// hold, then holds that begin and end at this time, then those that go on.
-func rank(rows []trace.Event) []trace.Event {
+// rankRows stores in Seq the rank of one actor's rows among all rows with their time. Rows are ranked by token.
+// Otherwise the end of an older hold comes first, then holds that begin and end at this time, and then those that
+// continue.
+func rankRows(rows []trace.Event) []trace.Event {
 	lastEnd, reached := none, 0
 	for i, e := range rows {
 		if roles[e.Kind].ends() {

@@ -11,10 +11,10 @@ const repeated = "skipped, since it repeats an earlier row, including its time"
 // mayRepeat reports whether a row is the same as an earlier one, and may still have happened twice.
 func mayRepeat(e *trace.Event) bool { return e.First("repeats") == "1" }
 
-// withoutRepeats takes the rows of one time, and removes those about leases that were shipped twice. Where it
-// matters whether one happened twice, it is kept and marked: a grant, a release, or a write after that of another client.
+// withoutRepeats returns the rows of one time without the lease rows that were logged twice. Where it matters whether
+// one happened twice, it is kept and marked: a grant, a release, or a write after that of another client.
 func (r *reader) withoutRepeats(rows []trace.Event) []trace.Event {
-	if r.timeline || plainlyDiffer(rows) {
+	if r.timeline || areClearlyDistinct(rows) {
 		return rows
 	}
 	kept, seen, lastWriter := rows[:0], map[string]bool{}, ""
@@ -40,8 +40,9 @@ func (r *reader) withoutRepeats(rows []trace.Event) []trace.Event {
 	return kept
 }
 
-// plainlyDiffer reports whether there are few rows, no two with the same actor and word. That saves comparing whole rows.
-func plainlyDiffer(rows []trace.Event) bool {
+// areClearlyDistinct reports whether there are few rows, no two with the same actor and word. That saves comparing
+// whole rows.
+func areClearlyDistinct(rows []trace.Event) bool {
 	if len(rows) > 8 {
 		return false
 	}

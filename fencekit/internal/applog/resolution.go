@@ -7,14 +7,14 @@ import (
 	"fence/fencekit/trace"
 )
 
-// resolutions are the steps of the time stamps that each actor writes.
+// resolutions holds the resolution of each actor's timestamps.
 type resolutions struct {
 	byActor map[string]*stamps
 	inOrder bool // see [trace.Doubt]
 	trimmed bool // an actor's stamps differ in length, so zeros are left out and a few short stamps are no coarse ones
 }
 
-// stamps are those of one actor.
+// stamps holds the resolution and the number of one actor's timestamps.
 type stamps struct {
 	step  time.Duration
 	count int
@@ -30,7 +30,7 @@ func (r *resolutions) note(actor string, step time.Duration) {
 	s.step, s.count = min(s.step, step), s.count+1
 }
 
-// doubt returns what the audit must know of the times.
+// doubt returns the uncertainty of the times, for the audit.
 func (r *resolutions) doubt() trace.Doubt {
 	d := trace.Doubt{Resolution: math.MaxInt64, Coarser: map[string]time.Duration{}, InOrder: r.inOrder,
 		StandIns: []string{service, store}}

@@ -8,7 +8,7 @@ import (
 	"fence/internal/lazyregexp"
 )
 
-// role is what a row says about the hold of the worker that logged it.
+// role is the meaning of a row for the hold of the worker that logged it.
 type role uint8
 
 const (
@@ -86,7 +86,7 @@ func (r *reader) roleOf(e *trace.Event) role {
 	return is
 }
 
-// Words that tell of a lock, though not what; and where the parts of a word meet.
+// These match the words that may mean a grant, and the boundaries between the parts of a word.
 var (
 	lockWord   = lazyregexp.New(`(?i)acquired|grant|locked|obtained|(got|took)[ _-]?(the )?(lock|lease)`)
 	camelCase  = lazyregexp.New(`([a-z])([A-Z])`)
@@ -94,7 +94,7 @@ var (
 )
 
 func roleOfWord(word string) role {
-	word = separators.Replace(plainWord(camelCase.ReplaceAllString(word, "$1 $2")))
+	word = separators.Replace(normalizeWord(camelCase.ReplaceAllString(word, "$1 $2")))
 	for _, w := range wordings {
 		if w.pattern.MatchString(word) {
 			return w.role

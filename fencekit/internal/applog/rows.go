@@ -44,7 +44,7 @@ func (r *reader) readRows(file io.Reader) error {
 	for line := range bytes.Lines(head) { // so that a later day 13 settles the first lines' 03/04/2026
 		r.file.order.Learn(string(line))
 	}
-	switch form := r.formOf(head); {
+	switch form := r.detectForm(head); {
 	case len(head) == 0 && len(r.files) > 1:
 		return nil
 	case len(head) == 0:
@@ -58,8 +58,9 @@ func (r *reader) readRows(file io.Reader) error {
 	return r.readTable(in)
 }
 
-// formOf lets the first line with an event decide, or else the most lines: a banner may look like logfmt.
-func (r *reader) formOf(head []byte) form {
+// detectForm returns the form of the first line with an event, or else the form of most lines, since a banner may look
+// like logfmt.
+func (r *reader) detectForm(head []byte) form {
 	var lines [asLogfmt + 1]int
 	whole, wrapped := jsonWhole.Match(head), false
 	for line := range new(envelope.Reader).Lines(bytes.NewReader(head)) { // an error comes again when the file is read
@@ -95,13 +96,13 @@ func formOfLine(line string) form {
 		return asJSON
 	case logfmtLine.MatchString(line) || klog != line || stamp != "" && logfmtLine.MatchString(afterStamp):
 		return asLogfmt
-	case objectAt(line) > 0 && line[0] != '#' && unicode.IsSpace(rune(line[objectAt(line)-1])):
+	case findObject(line) > 0 && line[0] != '#' && unicode.IsSpace(rune(line[findObject(line)-1])):
 		return asJSON
 	}
 	return asTable
 }
 
-// namesEvent reports whether a line has the name of the column of events, with a mark behind it.
+// namesEvent reports whether a line contains the name of the event column, followed by mark.
 func (r *reader) namesEvent(line, mark string) bool {
 	name := strings.ToLower(r.columnOf("event"))
 	line = strings.ToLower(line)
@@ -141,7 +142,7 @@ func (r *reader) readTable(in io.Reader) error {
 		if s, isWide := next.Shifted(); isWide && r.hasShiftedEvent(cells) {
 			r.noteUnread(s)
 		}
-		if err := r.take(record{line: next.Line, cells: cells}); err != nil {
+		if err := r.addRow(record{line: next.Line, cells: cells}); err != nil {
 			return err
 		}
 	}
@@ -155,7 +156,7 @@ func (r *reader) readTable(in io.Reader) error {
 	return nil
 }
 
-// unread are the lines of all tables that look like rows with an event, but were not read as rows.
+// unread counts the lines of all tables that look like rows with an event, but were not read as rows.
 type unread struct {
 	first table.Suspect
 	file  string // of the first, if there are several files
@@ -226,7 +227,7 @@ func sampleValues(t *table.Reader, cells []cell) {
 			return
 		}
 		for i, c := range next.Cells {
-			cell{cells[i].column, strings.TrimSpace(c.Text)}.kept()
+			cell{cells[i].column, strings.TrimSpace(c.Text)}.intern()
 		}
 	}
 }
@@ -251,15 +252,15 @@ func (r *reader) readLines(in io.Reader, form form) error {
 		}
 		switch err = r.split(&next, line, form); {
 		case err == nil:
-			if err := r.take(next); err != nil {
+			if err := r.addRow(next); err != nil {
 				return err
 			}
 		case !line.Ended:
-			r.assume(r.number(line.Number), "skipped, since it is cut short")
+			r.assume(r.globalLine(line.Number), "skipped, since it is cut short")
 		case r.namesEvent(line.Text, "=") || r.namesEvent(line.Text, `":`):
 			return fmt.Errorf("line %d: %q: %w", line.Number, textfile.Clip(line.Text), err)
 		default:
-			r.assume(r.number(line.Number), noEvent)
+			r.assume(r.globalLine(line.Number), noEvent)
 		}
 	}
 	return nil

@@ -18,7 +18,7 @@ import (
 	"fence/internal/input/timestamp"
 )
 
-// timeCells are the cells of a row that lie on the axis of time.
+// timeCells holds the cells of a row that contain times or durations.
 type timeCells struct{ time, until, ttl, clock cell }
 
 func (t *timeCells) of(field string) *cell {
@@ -43,7 +43,7 @@ type moment struct {
 	yearless bool
 }
 
-// axis is where the rows have been so far.
+// axis holds the time of the previous row.
 type axis struct {
 	last  moment
 	at    time.Duration // of last
@@ -65,7 +65,7 @@ func (r *reader) setTimes(e *trace.Event, cells timeCells) error {
 	e.At, e.Clock = r.at, r.at
 	r.stamps.note(e.Actor, now.step)
 	after := func(c cell) (time.Duration, error) {
-		switch m, err := r.moment(e.Line, c, cells.time.unit); {
+		switch m, err := r.parseMoment(e.Line, c, cells.time.unit); {
 		case err != nil:
 			return 0, err
 		case m.IsZero() != now.IsZero():
@@ -86,7 +86,7 @@ func (r *reader) setTimes(e *trace.Event, cells timeCells) error {
 	}
 	end, left := cells.until, after
 	if end.text == "" {
-		end, left = cells.ttl, length
+		end, left = cells.ttl, parseLength
 	}
 	if end.text == "" || !givesLease(e.Kind) {
 		return nil
@@ -95,7 +95,7 @@ func (r *reader) setTimes(e *trace.Event, cells timeCells) error {
 	switch {
 	case errors.Is(err, errNoUnit) && !end.mapped:
 		maps := "ttl=ttl:s or ttl=ttl:ms"
-		if likeNanoseconds(end) {
+		if looksLikeNanoseconds(end) {
 			maps = "ttl=ttl:ns"
 		}
 		r.assume(e.Line, "ttl has no unit and is not used; --map "+maps+" gives it one")
@@ -107,7 +107,7 @@ func (r *reader) setTimes(e *trace.Event, cells timeCells) error {
 		return nil
 	case end == cells.ttl:
 		r.assume(e.Line, audit.LastsForTTL)
-		if ttl > 10*day && likeNanoseconds(end) {
+		if ttl > 10*day && looksLikeNanoseconds(end) {
 			r.assume(e.Line, "the ttl is more than 10 days; if it counts nanoseconds, as slog does, say ttl=COLUMN:ns")
 		}
 	}
@@ -115,8 +115,8 @@ func (r *reader) setTimes(e *trace.Event, cells timeCells) error {
 	return nil
 }
 
-// likeNanoseconds reports whether the length of a lease is too large a number for another unit.
-func likeNanoseconds(c cell) bool {
+// looksLikeNanoseconds reports whether the length of a lease is too large a number for another unit.
+func looksLikeNanoseconds(c cell) bool {
 	x, _ := strconv.ParseFloat(c.number(), 64) // 0 if it is no number
 	return x >= 1e8
 }
@@ -161,7 +161,7 @@ func (r *reader) rowTime(e *trace.Event, c cell) (moment, error) {
 			}
 		}
 	}
-	now, err := r.moment(e.Line, c, 0)
+	now, err := r.parseMoment(e.Line, c, 0)
 	if err == errNoYear {
 		return r.withYear(e.Line, c.text), nil
 	}
@@ -179,10 +179,10 @@ var (
 	}
 )
 
-// moment reads an instant. A count whose column has no unit has the usual one.
-func (r *reader) moment(line int, c cell, usual time.Duration) (moment, error) {
+// parseMoment reads an instant. A count whose column has no unit has the usual one.
+func (r *reader) parseMoment(line int, c cell, usual time.Duration) (moment, error) {
 	if isSmallWholeNumber(c.text) { // a shortcut for speed
-		return r.sinceStart(line, c.number(), c.unit, usual)
+		return r.parseSinceStart(line, c.number(), c.unit, usual)
 	}
 	if mayBeNumericDate(c.text) {
 		r.file.order.Learn(c.text)
@@ -191,7 +191,7 @@ func (r *reader) moment(line int, c cell, usual time.Duration) (moment, error) {
 	}
 	switch s, err := r.file.order.Parse(c.text); {
 	case err == timestamp.ErrNone:
-		return r.count(line, c, usual)
+		return r.parseCount(line, c, usual)
 	case err != nil:
 		return moment{}, err
 	case s.Has == timestamp.MonthAndDay:
@@ -213,8 +213,8 @@ func mayBeNumericDate(text string) bool {
 	return i > 0 && strings.Contains(text, ":")
 }
 
-// count reads an instant that is a number: Unix time, or a count from a start that the file does not name.
-func (r *reader) count(line int, c cell, usual time.Duration) (moment, error) {
+// parseCount reads an instant that is a number: Unix time, or a count from a start that the file does not name.
+func (r *reader) parseCount(line int, c cell, usual time.Duration) (moment, error) {
 	number, unit := c.amount()
 	if _, err := strconv.ParseFloat(number, 64); err != nil {
 		if d, err := duration.ParseCell(c.text); err == nil && d.Abs() < longest {
@@ -230,7 +230,7 @@ func (r *reader) count(line int, c cell, usual time.Duration) (moment, error) {
 		r.assume(line, epochRemarks[epoch])
 		return moment{Time: trace.TimeOf(s.Wall), step: s.Step}, nil
 	}
-	return r.sinceStart(line, number, unit, usual)
+	return r.parseSinceStart(line, number, unit, usual)
 }
 
 // isSmallWholeNumber reports whether a text is a whole number below 10⁹, which is neither a date nor Unix time.
@@ -238,8 +238,8 @@ func isSmallWholeNumber(text string) bool {
 	return text != "" && len(text) <= 9 && !strings.ContainsFunc(text, func(c rune) bool { return c < '0' || c > '9' })
 }
 
-// sinceStart reads a number as the time since a start that the file does not name. The unit is 0 if none is given.
-func (r *reader) sinceStart(line int, number string, unit, usual time.Duration) (moment, error) {
+// parseSinceStart reads a number as the time since a start that the file does not name. The unit is 0 if none is given.
+func (r *reader) parseSinceStart(line int, number string, unit, usual time.Duration) (moment, error) {
 	if unit == 0 && usual == 0 {
 		r.assume(line, "a time without a unit is taken as milliseconds; for seconds, use --map time=COLUMN:s")
 	}
@@ -280,7 +280,7 @@ func (c cell) amount() (number string, unit time.Duration) {
 var errNoUnit = errors.New("must be a duration with a unit, such as 30s; " +
 	"or give the unit in the map, as in ttl=COLUMN:s")
 
-func length(c cell) (time.Duration, error) {
+func parseLength(c cell) (time.Duration, error) {
 	if d, err := duration.ParseCell(c.text); err == nil {
 		return d, nil
 	}

@@ -17,8 +17,8 @@ type track struct {
 	goesOn, ended bool // see row
 }
 
-// layTracks puts each row on its track, and finds what only later rows can tell about it.
-func (s *leases) layTracks() {
+// assignTracks assigns each row to its track, and derives the facts that depend on later rows.
+func (s *leases) assignTracks() {
 	type key struct {
 		claim *claim
 		token string

@@ -66,7 +66,7 @@ func (r *reader) guessWords() (entries, others []string) {
 	for _, likely := range likelyEvents {
 		limit := len(entries) + mostPerEvent
 		for _, value := range values {
-			word := plainWord(withoutLogger(value))
+			word := normalizeWord(withoutLogger(value))
 			text := separators.Replace(strings.ToLower(camelCase.ReplaceAllString(withoutLogger(value), "$1 $2")))
 			text = strings.ReplaceAll(text, "no longer", "lost") // which unfitMessage would take for a denial
 			if len(entries) < limit && len(word) <= longest && !isUsed[word] && likely.pattern.MatchString(text) &&
@@ -77,14 +77,14 @@ func (r *reader) guessWords() (entries, others []string) {
 		}
 	}
 	return entries, slices.DeleteFunc(values, func(value string) bool {
-		word := plainWord(withoutLogger(value))
+		word := normalizeWord(withoutLogger(value))
 		return isUsed[word] || trace.Kind(word).Known()
 	})
 }
 
 // eventValues returns the first values of the column that holds the events, or that is suggested for them.
 func (r *reader) eventValues() (values []string) {
-	suggested := r.suggest()
+	suggested := r.suggestMap()
 	for _, c := range r.columns {
 		if slices.Contains(c.fields, "event") || slices.Contains(suggested, "event="+c.name) {
 			values = slices.AppendSeq(values, maps.Keys(c.values))

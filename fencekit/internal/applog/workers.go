@@ -24,7 +24,7 @@ type actor struct {
 
 func (a *actor) host() *actor { return cmp.Or(a.threadOf, a) }
 
-// claim is one worker at one lock.
+// claim holds the state of one worker at one lock.
 type claim struct {
 	worker   *actor
 	lock     *lock
@@ -46,11 +46,12 @@ func (s *leases) actor(name string) *actor {
 	return a
 }
 
-// namedIn returns the actor that [named] gives for a row. Several passes need it, and a search among many actors is slow.
-func (s *leases) namedIn(i int) *actor {
+// workerAt returns the actor that [workerOf] gives for a row. Several passes need it, and a search among many actors is
+// slow.
+func (s *leases) workerAt(i int) *actor {
 	r := &s.rows[i]
 	if r.named == nil {
-		r.named = s.actor(named(&s.events[i]))
+		r.named = s.actor(workerOf(&s.events[i]))
 	}
 	return r.named
 }
@@ -73,7 +74,7 @@ func (k *lock) claimOf(worker *actor) *claim {
 	return c
 }
 
-// findWorkers tells workers from those that log about them.
+// findWorkers distinguishes the workers from the actors that log about them.
 func (s *leases) findWorkers() {
 	hasLocks := s.has("lock")
 	for i := range s.events {
@@ -84,7 +85,7 @@ func (s *leases) findWorkers() {
 		if !hasLocks && partyOf(e.Kind) != "" && !atStore(e.Kind) {
 			s.fill(e, "lock", e.First("obj"), ownLocks)
 		}
-		w, k := s.namedIn(i), s.lock(e.First("lock"))
+		w, k := s.workerAt(i), s.lock(e.First("lock"))
 		a := w
 		if e.Actor != w.name {
 			a = s.actor(e.Actor)
@@ -130,7 +131,7 @@ func (s *leases) findOwners() {
 	var others []*trace.Event
 	for i := range s.events {
 		if e := &s.events[i]; partyOf(e.Kind) != "" && e.First("token") != "" {
-			if lockless := e.First("lock") == "" && len(s.locks) > 1; lockless || !s.namedIn(i).worker {
+			if lockless := e.First("lock") == "" && len(s.locks) > 1; lockless || !s.workerAt(i).worker {
 				s.owners[tokenOf{e.First("lock"), e.First("token")}] = nil // only these tokens need an owner
 				others = append(others, e)
 			}
@@ -138,13 +139,13 @@ func (s *leases) findOwners() {
 	}
 	for i := len(s.events) - 1; i >= 0 && others != nil; i-- {
 		e := &s.events[i]
-		if w, k := s.actors[named(e)], s.locks[e.First("lock")]; w != nil && w.worker && k != nil {
+		if w, k := s.actors[workerOf(e)], s.locks[e.First("lock")]; w != nil && w.worker && k != nil {
 			s.own(e.First("token"), k.claimOf(w))
 		}
 	}
 	users := map[tokenOf]*actor{}
 	for _, e := range others {
-		a, key := s.actor(named(e)), tokenOf{e.First("lock"), e.First("token")}
+		a, key := s.actor(workerOf(e)), tokenOf{e.First("lock"), e.First("token")}
 		if users[key] == nil {
 			users[key] = a
 		}
@@ -171,7 +172,7 @@ func (s *leases) attribute() {
 		if !ofParty && (r.role == unrelated || r.role == dies || s.timeline || partyOf(e.Kind) != "") {
 			continue
 		}
-		w, k, token := s.namedIn(i), s.lock(e.First("lock")), e.First("token")
+		w, k, token := s.workerAt(i), s.lock(e.First("lock")), e.First("token")
 		if (r.role == works || r.role == unclear || e.Kind == trace.KindEnd && w.releases > 0) && !ofParty &&
 			k.name == "" && token == "" && len(s.locks) > 1 {
 			continue // other rows name their lock, so this one is about something else
@@ -190,7 +191,7 @@ func (s *leases) attribute() {
 		if ofParty && w.name == e.Actor && !w.worker {
 			if owner != nil {
 				r.claim = owner
-			} else if token == "" && k.holder != nil && s.tellsOfHolder(w, e.Kind) {
+			} else if token == "" && k.holder != nil && s.isAboutHolder(w, e.Kind) {
 				r.claim = k.holder
 			}
 		}
@@ -226,9 +227,9 @@ func (s *leases) mayBeStore(a *actor) bool {
 	return s.hasGrants && !s.workersWrite && !a.worker && a.releases == 0 && a.writes > 1
 }
 
-// tellsOfHolder reports whether the row of an actor that never gets a lock is about the lock's holder. If not, the actor
-// is a worker whose grant the log does not have.
-func (s *leases) tellsOfHolder(a *actor, kind trace.Kind) bool {
+// isAboutHolder reports whether the row of an actor that never gets a lock is about the lock's holder. If not, the
+// actor is a worker whose grant the log does not have.
+func (s *leases) isAboutHolder(a *actor, kind trace.Kind) bool {
 	switch {
 	case atStore(kind):
 		return false

@@ -27,8 +27,9 @@ const (
 
 func (m Mode) String() string { return [...]string{"none", "shared", "exclusive"}[m] }
 
-// ModeNamed returns the mode that a word in a log stands for, or None. Intention and update locks conflict in ways that two modes cannot express.
-func ModeNamed(word string) Mode {
+// ParseMode returns the mode that a word in a log names, or None. Intention and update locks conflict in ways that two
+// modes cannot express.
+func ParseMode(word string) Mode {
 	switch strings.ToLower(word) {
 	case "shared", "share", "sharelock", "read", "readlock", "s", "r":
 		return Shared
@@ -57,14 +58,15 @@ func (r Request[T]) conflicts(other Request[T]) bool {
 	return r.Txn != other.Txn && (r.Mode == Exclusive || other.Mode == Exclusive)
 }
 
-// Table has the locks of items that are numbered from 0. T identifies a transaction. The zero value is an empty table.
+// Table holds the locks of items that are numbered from 0. T identifies a transaction. The zero value is an empty
+// table.
 type Table[T comparable] struct {
 	// Both are sorted by item, and then in order of service. They grow with the locks in use, not with the database.
 	held, waiting []Request[T]
 }
 
-// span returns where the requests for an item are in a sorted list.
-func span[T comparable](all []Request[T], item int) (from, to int) {
+// findRange returns the range of the requests for an item in a sorted list.
+func findRange[T comparable](all []Request[T], item int) (from, to int) {
 	from, _ = slices.BinarySearchFunc(all, item, func(r Request[T], item int) int { return r.Item - item })
 	to = from
 	for to < len(all) && all[to].Item == item {
@@ -74,7 +76,7 @@ func span[T comparable](all []Request[T], item int) (from, to int) {
 }
 
 func index[T comparable](all []Request[T], txn T, item int) int {
-	for i, to := span(all, item); i < to; i++ {
+	for i, to := findRange(all, item); i < to; i++ {
 		if all[i].Txn == txn {
 			return i
 		}
@@ -92,7 +94,7 @@ func (t *Table[T]) Holds(txn T, item int) Mode {
 
 // Holders returns the locks on an item. The slice is valid until the table changes.
 func (t *Table[T]) Holders(item int) []Request[T] {
-	from, to := span(t.held, item)
+	from, to := findRange(t.held, item)
 	return t.held[from:to:to]
 }
 
@@ -104,19 +106,20 @@ func (t *Table[T]) HeldBy(txn T) (locks []Request[T]) {
 	return sliceutil.Where(t.held, func(r Request[T]) bool { return r.Txn == txn })
 }
 
-// Acquire reports whether the transaction has the lock now. If not, the request waits until a release returns it, and the transaction
-// must not ask for that item again before then.
+// Acquire requests a lock, and reports whether the transaction has it now. If not, the request waits until a release
+// returns it, and the transaction must not ask for that item again before then.
 func (t *Table[T]) Acquire(txn T, item int, mode Mode) bool {
 	upgrades := t.Holds(txn, item) == Shared
 	return t.AcquireBefore(txn, item, mode, func(T) bool { return upgrades })
 }
 
-// AcquireBefore is Acquire for a queue in another order, such as that of age. The request goes before the first one that it passes.
+// AcquireBefore is like Acquire for a queue in another order, such as that of age. The request goes before the first
+// one that it passes.
 func (t *Table[T]) AcquireBefore(txn T, item int, mode Mode, passes func(other T) bool) bool {
 	if t.Holds(txn, item) >= mode {
 		return true
 	}
-	front, end := span(t.waiting, item)
+	front, end := findRange(t.waiting, item)
 	r, place := Request[T]{txn, item, mode}, front
 	for place < end && !passes(t.waiting[place].Txn) {
 		place++
@@ -130,7 +133,7 @@ func (t *Table[T]) AcquireBefore(txn T, item int, mode Mode, passes func(other T
 
 // grant gives the lock unless a holder conflicts with it.
 func (t *Table[T]) grant(r Request[T]) bool {
-	from, to := span(t.held, r.Item)
+	from, to := findRange(t.held, r.Item)
 	switch {
 	case slices.ContainsFunc(t.held[from:to], r.conflicts):
 		return false
@@ -147,7 +150,7 @@ func (t *Table[T]) Release(txn T, item int) []Request[T] {
 	return t.remove(func(r Request[T]) bool { return r.Txn == txn && r.Item == item })
 }
 
-// ReleaseAll is Release for every item, as at a commit or an abort.
+// ReleaseAll is like Release for every item, as at a commit or an abort.
 func (t *Table[T]) ReleaseAll(txn T) []Request[T] {
 	return t.remove(func(r Request[T]) bool { return r.Txn == txn })
 }
@@ -175,7 +178,7 @@ func (t *Table[T]) WaitsFor(txn T) (others []T) {
 		if r.Txn != txn {
 			continue
 		}
-		front, _ := span(t.waiting, r.Item)
+		front, _ := findRange(t.waiting, r.Item)
 		for _, ahead := range [][]Request[T]{t.Holders(r.Item), t.waiting[front:i]} {
 			earlier := others // no transaction is twice in one list
 			for _, other := range ahead {
@@ -208,7 +211,7 @@ func (t *Table[T]) OnCycle(txn T) bool {
 			i := link - 1
 			for r := t.waiting[i]; i >= 0 && t.waiting[i].Item == r.Item && passed[i] < r.Mode; i-- {
 				passed[i] = r.Mode
-				for _, other := range t.justAhead(i) {
+				for _, other := range t.requestsAhead(i) {
 					if r.conflicts(other) {
 						todo = append(todo, other.Txn)
 					}
@@ -220,8 +223,8 @@ func (t *Table[T]) OnCycle(txn T) bool {
 	return false
 }
 
-// justAhead returns the request before a place in waiting, or the holders if it is the front of its queue.
-func (t *Table[T]) justAhead(i int) []Request[T] {
+// requestsAhead returns the request before an index of waiting, or the holders if that is the front of its queue.
+func (t *Table[T]) requestsAhead(i int) []Request[T] {
 	if item := t.waiting[i].Item; i == 0 || t.waiting[i-1].Item != item {
 		return t.Holders(item)
 	}

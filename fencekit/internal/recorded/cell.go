@@ -10,7 +10,7 @@ import (
 
 const level = 0.95
 
-// A Cell holds all that decides the interval of one estimate.
+// Cell holds the numbers that determine the interval of one estimate.
 type Cell struct {
 	// Value is the estimate, even if it rests on too few events to be shown. Low and High are its limits over trials.
 	Value, Low, High float64
@@ -104,8 +104,8 @@ func (c Cell) IsLimitedByRecording() bool {
 	return high-low > 2*(c.High-c.Low)
 }
 
-// Times returns the cell in another unit.
-func (c Cell) Times(factor float64) Cell {
+// Multiply returns the cell in another unit.
+func (c Cell) Multiply(factor float64) Cell {
 	c.sections, c.effects = slices.Clone(c.sections), slices.Clone(c.effects)
 	for _, x := range []*float64{&c.Value, &c.Low, &c.High, &c.Least, &c.Most} {
 		*x *= factor

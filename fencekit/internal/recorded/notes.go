@@ -17,8 +17,8 @@ var TooShort = evidence.Caveat{
 	Remedy: "record for longer, or fit a distribution to the recording",
 }
 
-// wide is the share of its estimate from which the width of an interval needs an explanation.
-const wide = 0.5
+// wideShare is the width of an interval, as a share of its estimate, above which it needs an explanation.
+const wideShare = 0.5
 
 // Notes returns the notes of a cell whose limits are those of [Cell.Limits]. Without its numbers, it can be pooled and
 // subtracted only through those limits.
@@ -28,7 +28,7 @@ func (c Cell) Notes(withNumbers bool) []frame.Note {
 	if withNumbers && !math.IsNaN(high) && !math.IsInf(high, 0) {
 		notes[0] = c.note(high)
 	}
-	if c.IsLimitedByRecording() && high-low > wide*math.Abs(c.Value) {
+	if c.IsLimitedByRecording() && high-low > wideShare*math.Abs(c.Value) {
 		notes = append(notes, evidence.CaveatNotes(TooShort)...)
 	}
 	return notes
@@ -80,8 +80,8 @@ func At(f frame.Frame, c frame.Column, row int) (Cell, bool) {
 	return read(c.Notes(row), f.Float(high, row))
 }
 
-// Converted gives the estimate name the cells of source, of which it is a multiple in each row. Its limits stay.
-func Converted(f frame.Frame, name, source string) frame.Frame {
+// CopyCells gives the estimate name the cells of source, of which it is a multiple in each row. Its limits stay.
+func CopyCells(f frame.Frame, name, source string) frame.Frame {
 	from, err := f.Column(source)
 	if err != nil || evidence.OfKind(frame.Must(frame.New(from)).Notes(), evidence.Recorded) == nil {
 		return f
@@ -96,7 +96,7 @@ func Converted(f frame.Frame, name, source string) frame.Frame {
 		if !ok || !(factor > 0) {
 			return evidence.OfKind(from.Notes(row), evidence.Recorded)
 		}
-		return []frame.Note{cell.Times(factor).note(high)}
+		return []frame.Note{cell.Multiply(factor).note(high)}
 	}, name)
 }
 

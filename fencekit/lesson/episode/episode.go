@@ -32,7 +32,7 @@ type episode struct {
 	final    bool // the run violates a rule by what does not happen after the keys
 }
 
-func (ep episode) violated() bool { return ep.verdict.Outcome == audit.Violated }
+func (ep episode) isViolation() bool { return ep.verdict.Outcome == audit.Violated }
 
 // end returns the index of the latest key, or 0.
 func (ep episode) end() int { return slices.Max(append([]int{0}, ep.keys...)) }
@@ -45,7 +45,7 @@ func (r Run) find() episode {
 			return r.violation(v, r.Family.Rules[i].Final)
 		}
 	}
-	ep := episode{verdict: r.strongest(verdicts)}
+	ep := episode{verdict: r.findStrongest(verdicts)}
 	if point := styles[r.Family.Name].point; point != nil {
 		ep.sentence, ep.keys = point(r.Log)
 	}
@@ -59,8 +59,9 @@ func (r Run) aimsAt(rule string) bool {
 	return err != nil || rule != styles[r.Family.Name].optional || !slices.Contains(a.Breaks, rule)
 }
 
-// strongest returns the verdict on the strongest rule that the algorithm promises and keeps, or else the zero Verdict.
-func (r Run) strongest(verdicts []audit.Verdict) audit.Verdict {
+// findStrongest returns the verdict on the strongest rule that the algorithm promises and keeps, or else the zero
+// Verdict.
+func (r Run) findStrongest(verdicts []audit.Verdict) audit.Verdict {
 	held := sliceutil.Where(verdicts, func(v audit.Verdict) bool { return v.Outcome == audit.OK })
 	if len(held) == 0 {
 		return audit.Verdict{}
@@ -119,11 +120,11 @@ func (r Run) Diagram(ctx context.Context, c sim.Config, hidden ...string) (*step
 	if isPartial {
 		c.Until = r.Log.Events[end].At + time.Nanosecond
 	}
-	result, err := r.explained(ctx, c)
+	result, err := r.runExplained(ctx, c)
 	if err != nil {
 		return nil, err
 	}
-	if ep.violated() && styles[r.Family.Name].hasTransactions {
+	if ep.isViolation() && styles[r.Family.Name].hasTransactions {
 		showRepliesOfCrashed(result.Log)
 	}
 	all := r.stepsOf(result.Log)
@@ -132,7 +133,7 @@ func (r Run) Diagram(ctx context.Context, c sim.Config, hidden ...string) (*step
 	}
 	size := len(all.Steps) + len(all.Messages)
 	r.showWaits(all, ep)
-	if !ep.violated() {
+	if !ep.isViolation() {
 		hidden = slices.Concat(hidden, styles[r.Family.Name].background)
 	}
 	d := choose(all, ep, r.Log, hidden)
@@ -146,14 +147,14 @@ func (r Run) Diagram(ctx context.Context, c sim.Config, hidden ...string) (*step
 
 // Steps repeats the run from its config, with the processes' explanations, and returns all its steps.
 func (r Run) Steps(ctx context.Context, c sim.Config) (*steps.Diagram, error) {
-	result, err := r.explained(ctx, c)
+	result, err := r.runExplained(ctx, c)
 	if err != nil {
 		return nil, err
 	}
 	return r.stepsOf(result.Log), nil
 }
 
-func (r Run) explained(ctx context.Context, c sim.Config) (*sim.Result, error) {
+func (r Run) runExplained(ctx context.Context, c sim.Config) (*sim.Result, error) {
 	c.Log, c.Explain, c.Record = true, true, false
 	c.MaxEvents = 4 * cmp.Or(c.MaxEvents, sim.DefaultMaxEvents) // explanations are events too
 	return r.Family.RunConfig(ctx, c)
@@ -184,7 +185,7 @@ func (r Run) Counterexample(ctx context.Context, c sim.Config, rule string) (*st
 	}
 	ep := r.violation(r.Family.JudgeBy(rule, r.Log, true), slices.ContainsFunc(r.Family.Rules,
 		func(x protocol.Rule) bool { return x.Name == rule && x.Final }))
-	if !ep.violated() { // the rule is the explorer's own, such as that every run ends
+	if !ep.isViolation() { // the rule is the explorer's own, such as that every run ends
 		return d, nil
 	}
 	r.showWaits(d, ep)
@@ -194,7 +195,7 @@ func (r Run) Counterexample(ctx context.Context, c sim.Config, rule string) (*st
 			d.Messages[i].Lost, d.Messages[i].LostAfter = "down", len(d.Steps)-1
 		}
 	}
-	d.Stressed = ep.decisive(d)
+	d.Stressed = ep.findDecisiveStep(d)
 	r.describe(d, ep, "It was found by trying every order.")
 	return d, nil
 }
@@ -217,12 +218,12 @@ func (r Run) Retitle(d *steps.Diagram, verdicts []audit.Verdict) {
 	}
 	d.Title = ep.title(names)
 	if d.Stressed == steps.None {
-		d.Stressed = ep.decisive(d)
+		d.Stressed = ep.findDecisiveStep(d)
 	}
 }
 
-// decisive returns the step to mark, or [steps.None].
-func (ep episode) decisive(d *steps.Diagram) int {
+// findDecisiveStep returns the step to mark, or [steps.None].
+func (ep episode) findDecisiveStep(d *steps.Diagram) int {
 	if len(ep.keys) == 0 {
 		return steps.None
 	}
@@ -232,7 +233,7 @@ func (ep episode) decisive(d *steps.Diagram) int {
 			return m.Sent // the process waits for this message
 		}
 	}
-	for i := max(d.StepOf(slices.Min(ep.keys)), 0); i < step && !ep.violated(); i++ {
+	for i := max(d.StepOf(slices.Min(ep.keys)), 0); i < step && !ep.isViolation(); i++ {
 		if actions := d.Steps[i].Actions; actions.Has(action.Hold) || actions.Has(action.Defer, d.Who(step)) {
 			return i // the rule holds because of this decision
 		}

@@ -70,7 +70,7 @@ func TestEveryRunCanBeDrawn(t *testing.T) {
 					if d == nil {
 						return
 					}
-					checkPicture(t, d, r.find().violated())
+					checkPicture(t, d, r.find().isViolation())
 					if len(d.Messages) > mostArrowsOfWhole {
 						t.Errorf("run %d has %d arrows", i, len(d.Messages))
 					}
@@ -144,7 +144,7 @@ func TestAnAnswerIsDrawnWithItsQuestion(t *testing.T) {
 
 func TestRaftNeedNotElectTheHighestID(t *testing.T) {
 	r, d := draw(t, &election.Family, "raft", 2, 1, "delay", "1ms")
-	if r.find().violated() || d.Who(d.Stressed) != "P1" {
+	if r.find().isViolation() || d.Who(d.Stressed) != "P1" {
 		t.Errorf("want P1's victory, got\n%v", d)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// A style says how the runs of one family are drawn. Every field is optional.
+// style holds the settings for drawing the runs of one family. Every field is optional.
 type style struct {
 	// point returns the sentence and the keys of a run without a violation. If the sentence is empty, a verdict is used.
 	point           func(*trace.Log) (string, []int)
@@ -25,19 +25,19 @@ type style struct {
 var styles = map[string]style{
 	"clocksync": {point: firstOf(trace.KindCheck)},
 	"commit":    {point: allOf(trace.KindOutcome), roles: map[string]string{"C": "coordinator"}},
-	"consensus": {point: timeout, roles: map[string]string{"C": "client"},
+	"consensus": {point: findTimeout, roles: map[string]string{"C": "client"},
 		notation: lazyregexp.New(`#(\d+)`), note: "${0} is entry ${1} of the log."},
 	"coordination": {point: firstOf(trace.KindAcked), roles: map[string]string{"L": "lock service", "S": "store"}},
-	"deadlock":     {point: outcomes, hasTransactions: true},
-	"election":     {point: victory, roles: map[string]string{"S": "store"}, optional: "the highest id leads"},
-	"multicast": {point: deliveries, roles: map[string]string{"S": "sequencer"},
+	"deadlock":     {point: findOutcomes, hasTransactions: true},
+	"election":     {point: findVictory, roles: map[string]string{"S": "store"}, optional: "the highest id leads"},
+	"multicast": {point: findDeliveries, roles: map[string]string{"S": "sequencer"},
 		notation: lazyregexp.New(`(P\d+)\.(\d+)`), note: "${0} is message ${2} of ${1}."},
-	"mutex": {point: contention, roles: map[string]string{"C": "coordinator", "M": "memory"},
+	"mutex": {point: findContention, roles: map[string]string{"C": "coordinator", "M": "memory"},
 		background: []string{"told"}},
-	"ordering":    {point: versions},
+	"ordering":    {point: findVersions},
 	"snapshot":    {point: allOf(trace.KindSnapshot, trace.KindChannelRecorded)},
 	"termination": {point: firstOf(trace.KindAnnounce), notation: lazyregexp.New(`\bj\d+`), note: "Jobs have names such as ${0}."},
-	"txn":         {point: outcomes, hasTransactions: true},
+	"txn":         {point: findOutcomes, hasTransactions: true},
 	"workflow":    {point: allOf(trace.KindApplied, trace.KindLocal, trace.KindRefused)},
 }
 
@@ -48,8 +48,8 @@ func indices(l *trace.Log, kinds ...trace.Kind) []int {
 	})
 }
 
-// having returns those of some events in which a field has the given value.
-func having(l *trace.Log, events []int, field, value string) []int {
+// filterByField returns those of some events in which a field has the given value.
+func filterByField(l *trace.Log, events []int, field, value string) []int {
 	return sliceutil.Where(events, func(i int) bool { return l.Events[i].First(field) == value })
 }
 
@@ -64,8 +64,8 @@ func allOf(kinds ...trace.Kind) func(*trace.Log) (string, []int) {
 	return func(l *trace.Log) (string, []int) { return "", first(indices(l, kinds...), mostKeys) }
 }
 
-// contention finds the first process that asks before the previous one has left, or else the first two entries.
-func contention(l *trace.Log) (string, []int) {
+// findContention finds the first process that asks before the previous one has left, or else the first two entries.
+func findContention(l *trace.Log) (string, []int) {
 	type entry struct{ request, begin, end int }
 	var entries []entry
 	requests, inside := map[string]int{}, map[string]int{}
@@ -97,9 +97,9 @@ func contention(l *trace.Log) (string, []int) {
 	return "", keys
 }
 
-// victory finds the last election that is won, and its announcement.
-func victory(l *trace.Log) (string, []int) {
-	win := last(having(l, indices(l, trace.KindBegin), "span", "leader"), 1)
+// findVictory finds the last election that is won, and its announcement.
+func findVictory(l *trace.Log) (string, []int) {
+	win := last(filterByField(l, indices(l, trace.KindBegin), "span", "leader"), 1)
 	if len(win) == 0 {
 		return "nobody becomes the leader", nil
 	}
@@ -108,7 +108,7 @@ func victory(l *trace.Log) (string, []int) {
 	faults := first(indices(l, trace.KindCrash, trace.KindPause), 1)
 	var told []int // where each other process first learns of this victory
 	knows := map[string]bool{winner: true}
-	for _, i := range having(l, indices(l, trace.KindAnnounce), "leader", winner) {
+	for _, i := range filterByField(l, indices(l, trace.KindAnnounce), "leader", winner) {
 		if e := l.Events[i]; !knows[e.Actor] && e.First("term") == l.Events[win[0]].First("term") {
 			knows[e.Actor] = true
 			told = append(told, i)
@@ -117,14 +117,14 @@ func victory(l *trace.Log) (string, []int) {
 	return winner + " wins the election, and is the only leader", slices.Concat(faults, first(told, mostKeys-2), win)
 }
 
-// deliveries finds the first message of a multicast, and its deliveries.
-func deliveries(l *trace.Log) (string, []int) {
+// findDeliveries finds the first message of a multicast, and its deliveries.
+func findDeliveries(l *trace.Log) (string, []int) {
 	all := indices(l, trace.KindCreate, trace.KindDeliver)
 	if len(all) == 0 {
 		return "", nil
 	}
 	post := l.Events[all[0]].First("post")
-	keys := having(l, all, "post", post)
+	keys := filterByField(l, all, "post", post)
 	if len(keys) < len(all) {
 		return "", keys
 	}
@@ -133,12 +133,12 @@ func deliveries(l *trace.Log) (string, []int) {
 	return clause(receivers, "processes", "deliver") + " the message " + post, keys
 }
 
-// versions finds the first version that a consumer holds back or drops.
-func versions(l *trace.Log) (string, []int) {
+// findVersions finds the first version that a consumer holds back or drops.
+func findVersions(l *trace.Log) (string, []int) {
 	applied := indices(l, trace.KindEventApplied)
 	for _, i := range indices(l, trace.KindQueue, trace.KindEventDropped) {
 		e := l.Events[i]
-		for _, k := range having(l, having(l, applied, "obj", e.First("obj")), "ver", e.First("ver")) {
+		for _, k := range filterByField(l, filterByField(l, applied, "obj", e.First("obj")), "ver", e.First("ver")) {
 			switch {
 			case l.Events[k].Actor != e.Actor:
 			case k < i:
@@ -152,8 +152,8 @@ func versions(l *trace.Log) (string, []int) {
 	return "", first(applied, 2)
 }
 
-// outcomes says which transactions commit, and finds the first abort, or else the first wait or commit.
-func outcomes(l *trace.Log) (string, []int) {
+// findOutcomes returns a sentence on which transactions commit, and the first abort, or else the first wait or commit.
+func findOutcomes(l *trace.Log) (string, []int) {
 	names := func(events []int) []string {
 		return sliceutil.Map(events, func(i int) string { return l.Events[i].First("txn") })
 	}
@@ -171,8 +171,8 @@ func outcomes(l *trace.Log) (string, []int) {
 	return sentence, slices.Concat(first(later, 1), decisive)
 }
 
-// timeout finds the first request for a token that times out, and the next one that is answered.
-func timeout(l *trace.Log) (string, []int) {
+// findTimeout finds the first request for a token that times out, and the next one that is answered.
+func findTimeout(l *trace.Log) (string, []int) {
 	answers, timeouts := indices(l, trace.KindAcked), indices(l, trace.KindGiveUp)
 	if len(timeouts) == 0 && len(answers) == 0 {
 		return "", nil
@@ -181,10 +181,10 @@ func timeout(l *trace.Log) (string, []int) {
 		return "the client's tokens rise, and no request times out", first(answers, 1)
 	}
 	id := l.Events[timeouts[0]].First("id")
-	arrivals := having(l, indices(l, trace.KindRecv), "type", "request")
+	arrivals := filterByField(l, indices(l, trace.KindRecv), "type", "request")
 	arrival := last(sliceutil.Where(arrivals, func(i int) bool { return i < timeouts[0] }), 1)
 	next := first(sliceutil.Where(answers, func(i int) bool { return i > timeouts[0] }), 1)
-	effect := first(having(l, indices(l, trace.KindEventApplied), "command", id), 1)
+	effect := first(filterByField(l, indices(l, trace.KindEventApplied), "command", id), 1)
 	if len(effect) > 0 {
 		return "request " + id + " times out, but still takes effect and uses up a token",
 			slices.Concat(arrival, timeouts[:1], next, effect)

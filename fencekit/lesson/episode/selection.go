@@ -18,7 +18,7 @@ const (
 	mostSteps         = 32
 )
 
-// selection chooses what to keep of a diagram. Its numbers are indices of steps.
+// selection holds the state of choosing a part of a diagram. Its numbers are indices of steps.
 type selection struct {
 	d      *steps.Diagram
 	from   int
@@ -30,11 +30,11 @@ type selection struct {
 // choose returns the part of a diagram that shows an episode. It modifies d.
 func choose(d *steps.Diagram, ep episode, l *trace.Log, hidden []string) *steps.Diagram {
 	s := &selection{d: d, hidden: hidden}
-	d.Stressed = ep.decisive(d)
+	d.Stressed = ep.findDecisiveStep(d)
 	for _, event := range last(ep.keys, mostKeys) {
 		step := max(d.StepOf(event), 0)
 		s.keys = append(s.keys, step)
-		if kind := l.Events[event].Kind; kind == trace.KindSend || kind == trace.KindRequest && ep.violated() {
+		if kind := l.Events[event].Kind; kind == trace.KindSend || kind == trace.KindRequest && ep.isViolation() {
 			s.sends = append(s.sends, step)
 		}
 	}
@@ -43,7 +43,7 @@ func choose(d *steps.Diagram, ep episode, l *trace.Log, hidden []string) *steps.
 	}
 	s.keys = append(s.keys, max(d.Stressed, 0))
 	end := slices.Max(s.keys) + 1
-	endsAtKey := ep.violated() && !ep.final
+	endsAtKey := ep.isViolation() && !ep.final
 	if ep.final {
 		end += mostArrows
 	}
@@ -106,8 +106,8 @@ func (s *selection) causes() (messages []int) {
 	return messages
 }
 
-// unanswered returns the last messages that the marked process sent in vain, if its step is caused by a timer.
-func (s *selection) unanswered() []int {
+// findUnanswered returns the last messages that the marked process sent in vain, if its step is caused by a timer.
+func (s *selection) findUnanswered() []int {
 	marked := s.d.Stressed
 	if marked == steps.None || len(s.messages(func(m steps.Message) bool { return m.Received == marked })) > 0 {
 		return nil
@@ -179,7 +179,8 @@ func (s *selection) chooseMessages() []int {
 	lostWithCauses := s.messages(func(m steps.Message) bool {
 		return m.Lost != "" && slices.ContainsFunc(causes, func(i int) bool { return s.d.Messages[i].Sent == m.Sent })
 	})
-	chosen := slices.Concat(first(causes, mostArrows/2), evidence, s.unanswered(), s.losses(), causes, lostWithCauses)
+	chosen := slices.Concat(first(causes, mostArrows/2), evidence, s.findUnanswered(), s.losses(), causes,
+		lostWithCauses)
 	chosen = first(sliceutil.Distinct(chosen), mostArrows)
 	senders := sliceutil.Map(chosen, func(i int) int { return s.d.Messages[i].Sent })
 	s.from = slices.Min(slices.Concat(s.keys, senders))

@@ -21,7 +21,7 @@ const longestTitle = 160
 
 // title returns the episode's sentence with some names replaced, or the name of its rule if that is too long.
 func (ep episode) title(names map[string]string) string {
-	if ep.violated() && len(ep.sentence) > longestTitle {
+	if ep.isViolation() && len(ep.sentence) > longestTitle {
 		return "This run violates the rule “" + label.Rule(ep.verdict.Property) + "”."
 	}
 	return textutil.Capitalize(rename(ep.sentence, names)) + "."
@@ -70,12 +70,12 @@ func (r Run) describe(d *steps.Diagram, ep episode, remark string) {
 	if !r.aimsAt(style.optional) {
 		result += " of a rule that it aims at"
 	}
-	if ep.violated() {
+	if ep.isViolation() {
 		result = "violates the rule “" + label.Rule(ep.verdict.Property) + "”"
 	} else if !protocol.Ended(r.Log) {
 		run = "unfinished run"
 	}
-	if ep.violated() && len(ep.sentence) > longestTitle {
+	if ep.isViolation() && len(ep.sentence) > longestTitle {
 		result += ": " + rename(ep.sentence, subjects)
 	}
 	d.Outcome = textutil.Sentences(fmt.Sprintf("This %s of “%s” %s.", run, r.Algorithm, result), remark, style.note)

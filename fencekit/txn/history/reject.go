@@ -60,7 +60,8 @@ func (c *checker) take(e *trace.Event) error {
 	case e.Kind == trace.KindHold || e.Kind == trace.KindGot:
 		c.locked[lock]++
 		// A got need not repeat the mode of its wait.
-		if mode := word(e, "mode"); locktable.ModeNamed(mode) == locktable.Exclusive || mode == "" && e.Kind == trace.KindHold {
+		if mode := word(e, "mode"); locktable.ParseMode(mode) == locktable.Exclusive || mode == "" &&
+			e.Kind == trace.KindHold {
 			c.exclusive[lock] = e
 		}
 	case e.Kind == trace.KindWait && lock[1] != "" && c.lastEnd[name] == nil:

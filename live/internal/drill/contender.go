@@ -53,7 +53,7 @@ func (c *contender) start() (err error) {
 	return err
 }
 
-// variables tell a program where its lock is.
+// variables returns the environment variables that tell a program where its lock is.
 func (c *contender) variables() (all []string) {
 	u, _ := url.Parse(c.run.url) // it has been checked
 	if u.Host = c.address(); strings.HasPrefix(u.Scheme, "postgres") {
@@ -67,25 +67,26 @@ func (c *contender) variables() (all []string) {
 		"LOCK_LEASE_MS="+strconv.FormatInt(c.run.Lease.Milliseconds(), 10), badge+c.stopFile())
 }
 
-// read takes the lines of one output, until its end or a flood.
+// read handles the lines of one output, until it ends or floods.
 func (c *contender) read(output io.Reader, isStdout bool) {
 	lines := bufio.NewReaderSize(output, 64<<10)
 	for {
 		line, err := lines.ReadSlice('\n')
-		if len(line) > 0 && !c.take(string(line), isStdout) || err != nil && !errors.Is(err, bufio.ErrBufferFull) {
+		if len(line) > 0 && !c.handleLine(string(line), isStdout) || err != nil &&
+			!errors.Is(err, bufio.ErrBufferFull) {
 			return
 		}
 	}
 }
 
-// What a program may print at once, and then in each second.
+// The limits on the output of a program: at its start, and then in each second.
 const (
 	firstLines, linesPerSecond = 20_000, 2_000
 	firstBytes, bytesPerSecond = 16 << 20, 1 << 20
 )
 
-// take reports whether the program may go on printing.
-func (c *contender) take(raw string, isStdout bool) bool {
+// handleLine records a line of output, and reports whether the program may go on printing.
+func (c *contender) handleLine(raw string, isStdout bool) bool {
 	line := strings.TrimSpace(textfile.Uncoloured(raw))
 	if words := strings.Fields(line); isStdout && isWord(words) {
 		c.note(words[0], strings.Join(words[1:], ""))
@@ -101,39 +102,39 @@ func (c *contender) take(raw string, isStdout bool) bool {
 	age := time.Since(c.began).Seconds()
 	if c.lines > firstLines+int(age)*linesPerSecond || c.bytes > firstBytes+int(age)*bytesPerSecond {
 		c.flood = fmt.Errorf("the program floods its output: %d lines and %.1f MB in %.1f s%s; it must wait between "+
-			"writes, 50 ms for example, and log less", c.lines, float64(c.bytes)/1e6, age, quoted(c.last))
+			"writes, 50 ms for example, and log less", c.lines, float64(c.bytes)/1e6, age, quoteLastLine(c.last))
 	}
 	return c.flood == nil
 }
 
-// isWord reports whether a line is one of the four. "write 7" is, and "lost connection" is not.
+// isWord reports whether a line is one of the four words of the protocol. "write 7" is, and "lost connection" is not.
 func isWord(words []string) bool {
 	return len(words) > 0 && len(words) <= 2 && slices.Contains([]string{acquired, write, lost, released}, words[0]) &&
 		(len(words) == 1 || words[0] == acquired || strings.Trim(words[1], "0123456789") == "")
 }
 
-// note stamps a word under the mutex, so that those of two outputs are in order.
+// note records a word with the current time. It holds the mutex, so that the words of two outputs are in order.
 func (c *contender) note(word, token string) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.history = c.history.with(time.Now(), word, token)
 }
 
-// quote is for the end of a message. It is empty if the copy has printed nothing.
+// quote returns the copy's last line, for the end of a message. It is empty if the copy has printed nothing.
 func (c *contender) quote() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return quoted(c.last)
+	return quoteLastLine(c.last)
 }
 
-func quoted(line string) string {
+func quoteLastLine(line string) string {
 	if line == "" {
 		return ""
 	}
 	return fmt.Sprintf(" (its last line is %.200q)", backend.Redact(line))
 }
 
-func (c *contender) flooding() error {
+func (c *contender) floodError() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.flood
@@ -149,7 +150,7 @@ func (c *contender) hasAcquired() bool { return len(c.holds()) > 0 }
 
 func (c *contender) hasStopped() bool { return c.holds().hasStopped() }
 
-// whyNotAcquired explains a first copy that did not get a free lock.
+// whyNotAcquired returns the error for a first copy that did not get a free lock.
 func (c *contender) whyNotAcquired() error {
 	switch patience := c.run.Patience; {
 	case c.hasEnded():

@@ -55,8 +55,8 @@ type Drill struct {
 	left  time.Duration // how much of that is left when its rival asks
 }
 
-// atOnce is how many runs go side by side. They mostly wait.
-const atOnce = 6
+// parallelRuns is the number of runs that are in progress at a time. They mostly wait.
+const parallelRuns = 6
 
 // Run rehearses without a fault, and then does each fault. It returns the results in that order. If two held in the
 // rehearsal, that is the only one.
@@ -74,11 +74,11 @@ func (d Drill) Run(ctx context.Context) (results []*Result, err error) {
 	first := &bench{Drill: &d, folder: folder.Path}
 	defer first.close()
 	rehearsal := &Result{Fault: None, Run: 1}
-	err = first.fill(ctx, rehearsal)
+	err = first.runOne(ctx, rehearsal)
 	if errors.Is(err, errNoPassword) {
 		first.close()
 		first.server, d.Start, d.StartOpen = nil, d.StartOpen, nil
-		err = first.fill(ctx, rehearsal)
+		err = first.runOne(ctx, rehearsal)
 	}
 	if err != nil {
 		return nil, err
@@ -86,18 +86,18 @@ func (d Drill) Run(ctx context.Context) (results []*Result, err error) {
 	if rehearsal.Outcome != TwoHeld {
 		results = d.plan()
 	}
-	p := &progress{done: d.Done, runs: len(results), benches: min(atOnce, len(results))}
+	p := &progress{done: d.Done, runs: len(results), benches: min(parallelRuns, len(results))}
 	if d.Start == nil && (!d.marks || d.Mark != "") { // the program may have one name for every run
 		p.benches = 1
 	}
-	if err := p.tell(rehearsal, d.watch()); err != nil {
+	if err := p.report(rehearsal, d.watchTime()); err != nil {
 		return nil, err
 	}
-	return append([]*Result{rehearsal}, results...), fillAll(ctx, first, results, p)
+	return append([]*Result{rehearsal}, results...), runAll(ctx, first, results, p)
 }
 
-// fillAll does the runs side by side, and stops at the first error.
-func fillAll(ctx context.Context, first *bench, results []*Result, p *progress) error {
+// runAll does the runs in parallel, and stops at the first error.
+func runAll(ctx context.Context, first *bench, results []*Result, p *progress) error {
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	jobs := make(chan *Result, len(results))
@@ -121,9 +121,9 @@ func fillAll(ctx context.Context, first *bench, results []*Result, p *progress) 
 			}
 			for result := range jobs {
 				began := time.Now()
-				err := b.fill(ctx, result)
+				err := b.runOne(ctx, result)
 				if err == nil {
-					err = p.tell(result, time.Since(began))
+					err = p.report(result, time.Since(began))
 				}
 				if err != nil {
 					stop(err)
@@ -136,7 +136,7 @@ func fillAll(ctx context.Context, first *bench, results []*Result, p *progress) 
 	return context.Cause(ctx)
 }
 
-// progress tells of the runs that are done.
+// progress reports the finished runs to Drill.Done.
 type progress struct {
 	done          func(*Result, time.Duration) error
 	runs, benches int
@@ -146,7 +146,7 @@ type progress struct {
 	spent time.Duration
 }
 
-func (p *progress) tell(r *Result, took time.Duration) error {
+func (p *progress) report(r *Result, took time.Duration) error {
 	if p.done == nil {
 		return nil
 	}
@@ -193,8 +193,8 @@ func (b *bench) close() {
 	}
 }
 
-// fill does the run that a result is for.
-func (b *bench) fill(ctx context.Context, result *Result) (err error) {
+// runOne does the run that result names, and stores its outcome there.
+func (b *bench) runOne(ctx context.Context, result *Result) (err error) {
 	switch {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
@@ -235,7 +235,7 @@ func (b *bench) try(ctx context.Context, result *Result, trap int) (err error) {
 	if result.Fault == None {
 		err = r.rehearse()
 	} else {
-		err = r.strike(result.Fault, result.phase)
+		err = r.injectFault(result.Fault, result.phase)
 	}
 	if err = cmp.Or(r.err, err); err != nil {
 		return err
@@ -247,7 +247,7 @@ func (b *bench) try(ctx context.Context, result *Result, trap int) (err error) {
 	return b.learn(r, result)
 }
 
-// learn takes from the rehearsal what the other runs must know about the program.
+// learn stores the facts about the program that the other runs need from the rehearsal.
 func (d *Drill) learn(r *run, result *Result) error {
 	if d.marks = r.a.traffic().marked > 0; d.marks {
 		d.takes = max(0, r.a.holds()[0].from.Sub(r.a.traffic().asked))

@@ -12,7 +12,7 @@ import (
 	"fence/live/internal/servers"
 )
 
-// A Fault is what is done to the holder.
+// Fault is a failure that a drill injects into the holder.
 type Fault string
 
 // The faults. None is that of the rehearsal, which comes before the others.
@@ -26,19 +26,19 @@ const (
 	restart   Fault = "restart"    // the lock service is killed and started again
 )
 
-// Faults returns those that can be asked for.
+// Faults returns the faults that a user can select.
 func Faults() []Fault { return []Fault{partition, reset, lateGrant, freeze, crash, restart} }
 
 // IsGuardable reports whether a client can keep two from holding under the fault.
 func (f Fault) IsGuardable() bool { return f == None || f == partition || f == reset || f == lateGrant }
 
 const (
-	// settle is how long a program is watched after it has been told, and how long a rival works alone.
-	settle = 300 * time.Millisecond
-	tick   = 10 * time.Millisecond
+	// settleTime is how long a program is watched after it has been told, and how long a rival works alone.
+	settleTime = 300 * time.Millisecond
+	tick       = 10 * time.Millisecond
 )
 
-// notTested says why a fault took no effect.
+// notTested is the error for a fault that took no effect.
 type notTested string
 
 func (n notTested) Error() string { return string(n) }
@@ -66,7 +66,7 @@ func (r *run) await(limit time.Duration, holds func() bool) bool {
 	for end := time.Now().Add(limit); r.err == nil; time.Sleep(tick) {
 		for _, c := range []*contender{r.a, r.b} {
 			if c != nil && r.err == nil {
-				r.err = c.flooding()
+				r.err = c.floodError()
 			}
 		}
 		if r.err == nil {
@@ -85,15 +85,15 @@ func (r *run) await(limit time.Duration, holds func() bool) bool {
 
 func (r *run) sleep(d time.Duration) { r.await(d, func() bool { return false }) }
 
-// keepRival starts a rival again that has ended without the lock, as its supervisor or its next schedule would.
+// keepRival restarts a rival that has ended without the lock, as its supervisor or its next schedule would.
 func (r *run) keepRival() {
 	if b := r.b; b != nil && b.hasEnded() && !b.hasAcquired() && time.Since(r.restarted) > r.Lease/10 {
 		r.restarted, r.err = time.Now(), b.start()
 	}
 }
 
-// enter starts a copy. With a trap, its proxy holds everything after so many requests for the lock.
-func (r *run) enter(seat **contender, name string, trap int) error {
+// startContender starts a copy. With a trap, its proxy holds everything after so many requests for the lock.
+func (r *run) startContender(seat **contender, name string, trap int) error {
 	p, err := newProxy(hostOf(r.url), r.markOf(r.lock))
 	if err != nil {
 		return err
@@ -103,9 +103,9 @@ func (r *run) enter(seat **contender, name string, trap int) error {
 	return (*seat).start()
 }
 
-// enterRival starts b, and waits until it asks for the lock.
-func (r *run) enterRival() error {
-	if err := r.enter(&r.b, "B", 0); err != nil {
+// startRival starts b, and waits until it asks for the lock.
+func (r *run) startRival() error {
+	if err := r.startContender(&r.b, "B", 0); err != nil {
 		return err
 	}
 	r.restarted = time.Now()
@@ -124,7 +124,7 @@ var errNoPassword = errors.New("the program does not send the password in LOCK_U
 
 // contest lets a get the lock, and b wait for it.
 func (r *run) contest() error {
-	if err := r.enter(&r.a, "A", 0); err != nil {
+	if err := r.startContender(&r.a, "A", 0); err != nil {
 		return err
 	}
 	needsOpen := func() bool { return r.StartOpen != nil && r.a.traffic().lacksPassword }
@@ -139,13 +139,13 @@ func (r *run) contest() error {
 		return errors.New("the program has the lock, but never connected through its proxy; " +
 			"it must use {address} or LOCK_ADDRESS")
 	}
-	return r.enterRival()
+	return r.startRival()
 }
 
-// watch is how long a takeover and a holder's word are waited for.
-func (d *Drill) watch() time.Duration { return max(4*d.Lease, 3*time.Second) }
+// watchTime returns how long a run waits for a takeover, and for the holder to report its loss.
+func (d *Drill) watchTime() time.Duration { return max(4*d.Lease, 3*time.Second) }
 
-// rehearse sees whether the lock keeps a rival out for longer than a lease, when nothing goes wrong.
+// rehearse checks that the lock keeps a rival out for longer than a lease, without any fault.
 func (r *run) rehearse() error {
 	if err := r.contest(); err != nil {
 		return err
@@ -160,8 +160,8 @@ func (r *run) rehearse() error {
 // watchBoth waits for the holder to stop, once its rival has the lock, and for long enough to tell that from a tie.
 func (r *run) watchBoth() { r.await(max(r.Lease, time.Second), r.a.hasStopped) }
 
-// strike does a fault to a holder at some phase of its renewals, and watches what follows.
-func (r *run) strike(fault Fault, phase time.Duration) error {
+// injectFault injects a fault into a holder at some phase of its renewals, and watches what follows.
+func (r *run) injectFault(fault Fault, phase time.Duration) error {
 	if fault == lateGrant {
 		return r.delayGrant(phase)
 	}
@@ -183,7 +183,7 @@ func (r *run) strike(fault Fault, phase time.Duration) error {
 	case reset:
 		r.a.reset()
 	case crash:
-		if r.a.signal(syscall.SIGKILL); !r.await(r.watch(), r.a.hasEnded) {
+		if r.a.signal(syscall.SIGKILL); !r.await(r.watchTime(), r.a.hasEnded) {
 			return notTested("a process of the holder outlived the kill; it must keep its group or its environment")
 		}
 	case freeze:
@@ -193,16 +193,16 @@ func (r *run) strike(fault Fault, phase time.Duration) error {
 			return err
 		}
 	}
-	took := r.await(r.watch(), r.b.hasAcquired)
+	took := r.await(r.watchTime(), r.b.hasAcquired)
 	if fault == freeze {
-		r.sleep(settle)
+		r.sleep(settleTime)
 		r.over = time.Now()
 		r.a.signal(syscall.SIGCONT)
 	}
 	if took {
 		r.watchBoth()
-		r.await(time.Until(r.struck.Add(r.watch())), r.a.hasStopped)
-		r.sleep(settle)
+		r.await(time.Until(r.struck.Add(r.watchTime())), r.a.hasStopped)
+		r.sleep(settleTime)
 	}
 	return nil
 }
@@ -226,8 +226,8 @@ func (r *run) restartService() error {
 	return nil
 }
 
-// traps are after how many requests with the lock's name the reply is held, until it has been the grant. The first comes
-// twice, since on a fresh Redis its reply only says that the script is unknown.
+// traps lists the numbers of requests with the lock's name after which the reply is held. They are tried until the held
+// reply is the grant. The first comes twice, since on a fresh Redis its reply only says that the script is unknown.
 var traps = []int{1, 1, 2, 3, 4}
 
 // errNoGrant is for a reply that was held and was not the grant: the rival did not have to wait.
@@ -239,26 +239,26 @@ func (r *run) delayGrant(phase time.Duration) error {
 	if r.Mark != "" { // the name may be that of the last run, whose lease the rival would wait for
 		r.sleep(r.Lease + time.Second)
 	}
-	if err := r.enter(&r.a, "A", r.trap); err != nil {
+	if err := r.startContender(&r.a, "A", r.trap); err != nil {
 		return err
 	}
 	r.await(r.Patience, func() bool { return !r.a.traffic().sprung.IsZero() || r.a.hasAcquired() || r.a.hasEnded() })
 	if r.struck = r.a.traffic().sprung; r.struck.IsZero() || r.a.hasAcquired() {
 		return errNoGrant
 	}
-	if err := r.enterRival(); err != nil {
+	if err := r.startRival(); err != nil {
 		return notTested(err.Error())
 	}
 	asked := time.Now()
-	took := r.await(r.watch(), r.b.hasAcquired)
+	took := r.await(r.watchTime(), r.b.hasAcquired)
 	waited := time.Since(asked) > r.takes+r.Lease/10
 	if r.a.hasAcquired() || took && time.Since(r.struck) < r.Lease/2 {
 		return errNoGrant
 	}
-	r.sleep(settle/3 + phase/10)
+	r.sleep(settleTime/3 + phase/10)
 	r.over = time.Now()
 	if r.a.hold(false); r.await(r.takes+max(r.Lease, time.Second), r.a.hasAcquired) && took {
-		r.await(r.watch()/2, r.a.hasStopped)
+		r.await(r.watchTime()/2, r.a.hasStopped)
 	}
 	if !waited && !r.a.hasAcquired() {
 		return errNoGrant

@@ -14,7 +14,7 @@ const (
 	exited      = "exit"        // nothing of it is left that could print
 )
 
-// wordsOfPatterns translates the keys of a file of patterns.
+// wordsOfPatterns translates the keys of a pattern file.
 var wordsOfPatterns = map[string]string{"acquires": acquired, "leads": acquired, "loses": lost, "follows": lost,
 	"exits": stopsWork, "releases": released, "holds": acquired, "demoted": lost, "shuts down": released}
 
@@ -65,7 +65,7 @@ func (all history) hasStopped() bool {
 	if len(all) == 0 || all[len(all)-1].isOpen() {
 		return false
 	}
-	h, quiet := all[len(all)-1], settle
+	h, quiet := all[len(all)-1], settleTime
 	if n := len(h.writes); n > 1 {
 		quiet = max(quiet, 2*h.writes[n-1].Sub(h.writes[0])/time.Duration(n-1))
 	}

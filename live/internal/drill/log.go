@@ -17,7 +17,7 @@ type grant struct {
 	hold
 }
 
-// grants returns those of a run, in order.
+// grants returns the grants of a run in order.
 func (r *run) grants(fault Fault, as, bs history) (all []grant) {
 	for _, h := range as {
 		all = append(all, grant{h.from, r.a.name, h})
@@ -59,7 +59,7 @@ const service, store = "svc", "S"
 
 var theLock, assumed = trace.S("lock", "L"), trace.S("assumed", "1")
 
-// log tells a run as a log of leases. The service keeps no log: a lease is taken to begin when its program says so, and
+// log returns the lease log of a run. The service keeps no log: a lease is taken to begin when its program says so, and
 // to end when the next begins. A write is taken to reach a store without a fence.
 func (r *run) log(fault Fault, grants []grant, ended time.Time) *trace.Log {
 	l := logbook{trace.New(trace.Header{Program: trace.Program, Family: "lease", Seed: r.Seed}), r.a.began}

@@ -14,7 +14,7 @@ import (
 	"fence/internal/textutil"
 )
 
-// An Outcome is what a run came to.
+// Outcome is the verdict on a run.
 type Outcome string
 
 // The outcomes.
@@ -29,7 +29,7 @@ const (
 // tie is how long two may seem to hold without that being a finding. Lines are stamped when they are read.
 const tie = 200 * time.Millisecond
 
-// What became of the tokens of holder and rival.
+// The results of comparing the tokens of the holder and the rival.
 const (
 	tokensRose   = "rose"
 	tokensFell   = "fell"
@@ -79,7 +79,7 @@ func (r *run) measure(result *Result, as, bs history, ended time.Time) error {
 		}
 		return nil
 	}
-	a, margin := r.closest(fault, as, bs, ended)
+	a, margin := r.findClosest(fault, as, bs, ended)
 	both := bothHeld(report)
 	// A rival that stops at once does not excuse a holder that goes on.
 	two := both > tie || both > 0 && margin != nil && *margin < -tie
@@ -109,8 +109,8 @@ func (r *run) measure(result *Result, as, bs history, ended time.Time) error {
 	return nil
 }
 
-// closest returns the hold of the holder that has the least margin. There is none if it acted only after its rival.
-func (r *run) closest(fault Fault, as, bs history, ended time.Time) (worst hold, least *time.Duration) {
+// findClosest returns the hold of the holder that has the least margin. There is none if it acted only after its rival.
+func (r *run) findClosest(fault Fault, as, bs history, ended time.Time) (worst hold, least *time.Duration) {
 	for _, a := range as {
 		for _, b := range bs {
 			from, to := b.from, cmp.Or(a.to, ended)
@@ -130,7 +130,7 @@ func (r *run) closest(fault Fault, as, bs history, ended time.Time) (worst hold,
 	return worst, least
 }
 
-// whyUntested says why a takeover without two holders proves nothing, if that is so.
+// whyUntested returns the reason why a takeover without two holders proves nothing, or "".
 func (r *run) whyUntested(fault Fault, as, bs history) notTested {
 	switch {
 	case r.spared:

@@ -17,7 +17,7 @@ import (
 	"fence/internal/janitor"
 )
 
-// badge starts the variable by which the processes of a copy are known, even outside its group.
+// badge is the prefix of the environment variable that identifies the processes of a copy, even outside its group.
 const badge = "LOCK_STOP="
 
 // A process is a command with all that it starts. It ends with this program, however that ends.
@@ -38,7 +38,7 @@ func startProcess(c *contender, command []string) (*process, error) {
 	}
 	p := &process{janitor: j, badge: []byte(badge + c.stopFile() + "\x00"), ended: make(chan struct{})}
 	cmd := exec.Command(command[0], command[1:]...)
-	cmd.Env = append(slices.DeleteFunc(os.Environ(), leadsPastProxy), c.variables()...)
+	cmd.Env = append(slices.DeleteFunc(os.Environ(), bypassesProxy), c.variables()...)
 	j.Adopt(cmd)
 	var readers sync.WaitGroup
 	for _, output := range []*io.Writer{&cmd.Stdout, &cmd.Stderr} {
@@ -68,12 +68,13 @@ func startProcess(c *contender, command []string) (*process, error) {
 	return p, nil
 }
 
-// leadsPastProxy reports whether a variable of the user's would overrule PGHOST.
-func leadsPastProxy(variable string) bool {
+// bypassesProxy reports whether a variable of the user's would overrule PGHOST.
+func bypassesProxy(variable string) bool {
 	return strings.HasPrefix(variable, "PGHOSTADDR=") || strings.HasPrefix(variable, "PGSERVICE=")
 }
 
-// signal goes to the group, and to those that have left it, as timeout and setsid do.
+// signal sends a signal to the process group, and to the processes that have left it, as those of timeout and setsid
+// do.
 func (p *process) signal(s syscall.Signal) {
 	_ = syscall.Kill(-p.janitor.Group, s) // the janitor is not waited for before close, so the number is still ours
 	if s == syscall.SIGSTOP {
@@ -122,7 +123,7 @@ func (p *process) hasEnded() bool {
 	}
 }
 
-// close kills all of it, stopped or not.
+// close kills all processes of the command, including stopped ones.
 func (p *process) close() {
 	p.signal(syscall.SIGKILL)
 	p.janitor.Lifeline.Close()
@@ -135,8 +136,9 @@ func (p *process) close() {
 	}
 }
 
-// sweep waits for the end of its input, and then kills whatever has $0 in its environment.
-const sweep = `read -r _
+// killScript is a shell script that waits for the end of its input, and then kills every process with $0 in its
+// environment.
+const killScript = `read -r _
 for _ in 1 2 3 4 5; do
 	files=$(command -p grep -lsF -e "$0" /proc/[0-9]*/environ)
 	[ "$files" ] || break
@@ -146,7 +148,7 @@ done`
 // guardStrays starts a shell that ends the strays of all copies in a folder, even if this program is killed. A janitor
 // reaches only its group.
 func guardStrays(folder string) (end func(), err error) {
-	sh := exec.Command("/bin/sh", "-c", sweep, badge+folder+"/")
+	sh := exec.Command("/bin/sh", "-c", killScript, badge+folder+"/")
 	sh.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // out of the reach of Ctrl-C
 	lifeline, err := sh.StdinPipe()
 	if err == nil {

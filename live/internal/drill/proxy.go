@@ -67,7 +67,7 @@ func (p *proxy) serve(client net.Conn) {
 	both.Wait()
 }
 
-// admit takes a connection in, or resets it.
+// admit registers a connection or resets it, and reports whether it was registered.
 func (p *proxy) admit(c net.Conn) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -92,8 +92,8 @@ func abort(c net.Conn) {
 	c.Close()
 }
 
-// pump carries one direction. The end waits like the bytes, or else the exit of a client that is cut off would free its
-// session's lock.
+// pump copies one direction of a connection. The end waits like the bytes, or else the exit of a client that is cut off
+// would free its session's lock.
 func (p *proxy) pump(from, to net.Conn, requests bool) {
 	defer to.(*net.TCPConn).CloseWrite()
 	for buffer := make([]byte, 64<<10); ; {

@@ -2,7 +2,7 @@ package drill
 
 import "fmt"
 
-// Remedy says in a sentence what follows from the runs.
+// Remedy returns the conclusion and the advice that follow from the runs.
 func (s Summary) Remedy() string {
 	var remedy string
 	switch worst := s.Worst(); worst.Outcome {
@@ -39,19 +39,19 @@ func (s Summary) remedyOfTwo() string {
 		return "The holder was told, and went on writing: stop the work when the lock is lost"
 	case fault == lateGrant:
 		return "The holder believed a grant that had run out: " + fromRequest
-	case fault == freeze && s.untold() > 0:
+	case fault == freeze && s.countUntold() > 0:
 		return "The holder woke and was not told while it was watched: let the store refuse old tokens, " +
 			"since even a client that checks can freeze before its write"
 	case fault == freeze:
 		return "The frozen holder still thought that it had the lock, which no client can guard against: " +
 			"let the store refuse old tokens"
-	case fault == restart && s.untold() > 0:
+	case fault == restart && s.countUntold() > 0:
 		return "The service forgot the lock, and the holder never noticed: a renewal must check whose the lock is, " +
 			"and the store should refuse old tokens"
 	case fault == restart:
 		return "The lock did not outlive the restart, which no client can guard against: make it durable, " +
 			"and let the store refuse old tokens"
-	case s.untold() == 0:
+	case s.countUntold() == 0:
 		return "The holder was told too late: " + byClock
 	case !s.has(func(r *Result) bool { return r.staleWrites == nil || *r.staleWrites > 0 }):
 		return "The holder wrote no more, but was not told while it was watched: " + byClock

@@ -26,7 +26,7 @@ func Summarise(results []*Result) (all []Summary) {
 	return all
 }
 
-// Fault returns that of the runs.
+// Fault returns the fault of the runs.
 func (s Summary) Fault() Fault { return s[0].Fault }
 
 // Count returns how many runs had an outcome.
@@ -60,7 +60,7 @@ func (s Summary) Worst() *Result {
 	})
 }
 
-// String tells of a run in a line.
+// String returns a summary of the run in one line.
 func (r *Result) String() string {
 	text := fmt.Sprintf("%s, run %d: %s", r.Fault, r.Run, r.Outcome)
 	if r.Fault == None {
@@ -109,7 +109,7 @@ func (s Summary) Row() []string {
 		}
 	}
 	margin := rangeOf("%+.1f", margins)
-	if untold := s.untold(); untold > 0 && margins == nil {
+	if untold := s.countUntold(); untold > 0 && margins == nil {
 		margin = "not told"
 	} else if untold > 0 {
 		margin += fmt.Sprintf("; %d not told", untold)
@@ -118,7 +118,7 @@ func (s Summary) Row() []string {
 		rangeOf("%.0f", writes), cmp.Or(strings.Join(sliceutil.Distinct(tokens), ", "), "-")}
 }
 
-func (s Summary) untold() int {
+func (s Summary) countUntold() int {
 	return sliceutil.Count(s, func(r *Result) bool { return r.margin != nil && !r.told })
 }
 
@@ -135,7 +135,7 @@ func rangeOf(format string, values []float64) string {
 	return one(values[0])
 }
 
-// Table has a row for each run.
+// Table returns a frame with a row for each run.
 func Table(results []*Result) (frame.Frame, error) {
 	seconds := func(name string, of func(*Result) *time.Duration) frame.Column {
 		return frame.ColumnOf(name, results, func(r *Result) float64 {

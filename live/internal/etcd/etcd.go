@@ -17,8 +17,8 @@ import (
 	"fence/internal/jsonio"
 )
 
-// direct goes to the address that it is given and nowhere else: through no proxy, after no redirection.
-var direct = &http.Client{
+// directClient is an HTTP client that contacts only the given address. It uses no proxy and follows no redirection.
+var directClient = &http.Client{
 	Transport:     &http.Transport{IdleConnTimeout: time.Minute},
 	CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 }
@@ -61,7 +61,7 @@ func (c *Client) exchange(ctx context.Context, method, path string, body []byte,
 	if c.token != "" {
 		request.Header.Set("Authorization", c.token)
 	}
-	response, err := direct.Do(request)
+	response, err := directClient.Do(request)
 	if err != nil {
 		return err
 	}
@@ -81,14 +81,14 @@ func (c *Client) exchange(ctx context.Context, method, path string, body []byte,
 	return jsonio.Unmarshal(answer, out)
 }
 
-// Version is the version of the server, such as "3.4.23".
+// Version returns the version of the server, such as "3.4.23".
 func (c *Client) Version(ctx context.Context) (string, error) {
 	var out struct{ Etcdserver string }
 	err := c.exchange(ctx, http.MethodGet, "/version", nil, &out)
 	return out.Etcdserver, err
 }
 
-// Login makes all later requests in a user's name.
+// Login authenticates the client as a user for all later requests.
 func (c *Client) Login(ctx context.Context, user, password string) error {
 	var out struct{ Token string }
 	err := c.Call(ctx, "auth/authenticate", Object{"name": user, "password": password}, &out)
@@ -120,14 +120,15 @@ type outcome struct {
 	}
 }
 
-// Put writes a key, which goes when the lease ends; lease 0 is none.
+// Put writes a key, which is deleted when its lease ends. Lease 0 means none.
 func (c *Client) Put(ctx context.Context, key, value string, lease int64) (revision int64, err error) {
 	var out outcome
 	err = c.Call(ctx, "kv/put", Object{"key": []byte(key), "value": []byte(value), "lease": lease}, &out)
 	return out.Header.Revision, err
 }
 
-// PutIf is Put on condition that the key was last modified at a revision; 0 means that it is not there.
+// PutIf is like Put, but writes only if the key was last modified at the given revision. Revision 0 means that the key
+// must not exist.
 func (c *Client) PutIf(ctx context.Context, key, value string, lease, modified int64) (revision int64, done bool, err error) {
 	var out outcome
 	err = c.Call(ctx, "kv/txn", Object{

@@ -13,7 +13,7 @@ import (
 
 const ownerKey, workKey = "owner", "work"
 
-// expiry is the story of worker A, whose keepalive stops.
+// expiry holds the state of the experiment [Lease], in which the keepalive of worker A stops.
 type expiry struct {
 	steps
 	client       *etcd.Client
@@ -30,7 +30,7 @@ func Lease(ctx context.Context) (_ frame.Frame, err error) {
 	}
 	defer func() { err = errors.Join(err, server.Close()) }()
 	x := &expiry{client: etcd.New(server.URL)}
-	if err := eventually(ctx, x.own); err != nil {
+	if err := retry(ctx, x.acquire); err != nil {
 		return frame.Frame{}, err
 	}
 	for _, act := range []func(context.Context) error{x.workOn, x.takeOver, x.writeLate} {
@@ -41,8 +41,9 @@ func Lease(ctx context.Context) (_ frame.Frame, err error) {
 	return x.frame()
 }
 
-// own begins the story. On a busy machine the lease may end before its keepalive, so each attempt asks for a second more.
-func (x *expiry) own(ctx context.Context) (err error) {
+// acquire lets A attach the key to a lease. On a busy machine the lease may end before its keepalive, so each attempt
+// asks for a second more.
+func (x *expiry) acquire(ctx context.Context) (err error) {
 	x.steps = nil
 	if x.lease, x.ttl, err = x.client.Grant(ctx, x.ttl+time.Second); err != nil {
 		return err
@@ -61,7 +62,7 @@ func (x *expiry) own(ctx context.Context) (err error) {
 
 func (x *expiry) workOn(ctx context.Context) error {
 	writes := 0
-	return eventually(ctx, func(ctx context.Context) error {
+	return retry(ctx, func(ctx context.Context) error {
 		if _, err := x.client.Put(ctx, workKey, "A", 0); err != nil {
 			return err
 		}
@@ -80,11 +81,11 @@ func (x *expiry) takeOver(ctx context.Context) error {
 		return cmp.Or(err, errors.New("etcd: the key is still taken after its lease expired"))
 	}
 	x.add("B takes the key", "token %d", token)
-	return x.write(ctx, "B writes if it is the owner", "B", owns(token))
+	return x.write(ctx, "B writes if it is the owner", "B", ownerCondition(token))
 }
 
 func (x *expiry) writeLate(ctx context.Context) error {
-	if err := x.write(ctx, "A writes if it is the owner", "A", owns(x.token)); err != nil {
+	if err := x.write(ctx, "A writes if it is the owner", "A", ownerCondition(x.token)); err != nil {
 		return err
 	}
 	if err := x.write(ctx, "A writes without a condition", "A"); err != nil {
@@ -95,7 +96,7 @@ func (x *expiry) writeLate(ctx context.Context) error {
 	return err
 }
 
-func owns(token int64) etcd.Object {
+func ownerCondition(token int64) etcd.Object {
 	return etcd.Object{"key": []byte(ownerKey), "target": "MOD", "mod_revision": token}
 }
 

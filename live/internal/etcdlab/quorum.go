@@ -13,8 +13,8 @@ import (
 	"fence/live/linear"
 )
 
-// giveUp is how long the client waits for a member without a majority. No wait would be long enough.
-const giveUp = 500 * time.Millisecond
+// requestTimeout is how long the client waits for a member without a majority. No wait would be long enough.
+const requestTimeout = 500 * time.Millisecond
 
 // outage is one client of a cluster that loses members.
 type outage struct {
@@ -52,8 +52,8 @@ func Quorum(ctx context.Context) (_ frame.Frame, history []byte, err error) {
 
 func (o *outage) run(ctx context.Context, members []*servers.Server) error {
 	for running, value := 3, 1; running > 1; running, value = running-1, value+1 {
-		err := eventually(ctx, func(ctx context.Context) error {
-			if err := o.turnToLeader(ctx, members[:running]); err != nil {
+		err := retry(ctx, func(ctx context.Context) error {
+			if err := o.selectLeader(ctx, members[:running]); err != nil {
 				return err
 			}
 			return o.write(ctx, value)
@@ -64,17 +64,17 @@ func (o *outage) run(ctx context.Context, members []*servers.Server) error {
 		o.add(fmt.Sprintf("%d of 3 run: write %d", running, value), "acknowledged")
 		members[running-1].Stop()
 	}
-	o.briefly(ctx, "1 of 3 runs: write 3", func(ctx context.Context) error { return o.write(ctx, 3) })
+	o.tryWithTimeout(ctx, "1 of 3 runs: write 3", func(ctx context.Context) error { return o.write(ctx, 3) })
 	var value string
 	read := func(ctx context.Context) (err error) {
 		value, err = o.read(ctx)
 		return err
 	}
-	o.briefly(ctx, "1 of 3 runs: read", read)
+	o.tryWithTimeout(ctx, "1 of 3 runs: read", read)
 	if err := members[1].Start(ctx); err != nil {
 		return err
 	}
-	if err := eventually(ctx, read); err != nil {
+	if err := retry(ctx, read); err != nil {
 		return err
 	}
 	fate := "has not happened"
@@ -82,15 +82,15 @@ func (o *outage) run(ctx context.Context, members []*servers.Server) error {
 		fate = "happened after all"
 	}
 	o.add("2 of 3 run again: read", "%s: the unacknowledged write %s", value, fate)
-	if err := eventually(ctx, func(ctx context.Context) error { return o.write(ctx, 4) }); err != nil {
+	if err := retry(ctx, func(ctx context.Context) error { return o.write(ctx, 4) }); err != nil {
 		return err
 	}
 	o.add("2 of 3 run again: write 4", "acknowledged")
 	return nil
 }
 
-// turnToLeader points the client at the leader, and moves that to the front of the members.
-func (o *outage) turnToLeader(ctx context.Context, members []*servers.Server) error {
+// selectLeader points the client at the leader, and moves that to the front of the members.
+func (o *outage) selectLeader(ctx context.Context, members []*servers.Server) error {
 	for i, m := range members {
 		var status struct {
 			Leader string
@@ -110,14 +110,14 @@ func (o *outage) turnToLeader(ctx context.Context, members []*servers.Server) er
 	return errors.New("no etcd member is the leader")
 }
 
-func (o *outage) briefly(ctx context.Context, what string, request func(context.Context) error) {
-	ctx, cancel := context.WithTimeout(ctx, giveUp)
+func (o *outage) tryWithTimeout(ctx context.Context, what string, request func(context.Context) error) {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	switch err := request(ctx); {
 	case err == nil:
 		o.add(what, "acknowledged")
 	case ctx.Err() != nil:
-		o.add(what, "no result: timed out after %v", giveUp)
+		o.add(what, "no result: timed out after %v", requestTimeout)
 	default:
 		o.add(what, "no result: %v", err)
 	}
@@ -140,7 +140,8 @@ func (o *outage) read(ctx context.Context) (string, error) {
 	return value, err
 }
 
-// record leaves an operation open after any error. As in Jepsen, the client then goes on as a new process.
+// record adds an operation to the history, and leaves it open after any error. As in Jepsen, the client then goes on as
+// a new process.
 func (o *outage) record(f, request, reply string, err error) {
 	const entry = "{:process %d, :type :%s, :f :%s, :value %s}\n"
 	process, kind := o.process, "ok"

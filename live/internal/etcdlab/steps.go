@@ -33,8 +33,8 @@ func (s steps) frame() (frame.Frame, error) {
 		frame.ColumnOf("result", s, func(one step) string { return one.result }))
 }
 
-// eventually repeats an attempt until it succeeds, for two minutes at most.
-func eventually(ctx context.Context, attempt func(context.Context) error) error {
+// retry repeats an attempt until it succeeds, for two minutes at most.
+func retry(ctx context.Context, attempt func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
 	defer cancel()
 	for {

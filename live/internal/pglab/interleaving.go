@@ -17,7 +17,8 @@ type step struct {
 	call *call // once it is sent
 }
 
-// run makes the server say what happened: a read returns who wrote the row, and a write the number of its version.
+// run executes the step. The server reports what happened: a read returns the writer of the row, and a write the number
+// of its version.
 func (s *step) run() answer {
 	switch s.verb {
 	case 'r':
@@ -38,7 +39,7 @@ type interleaving struct {
 	failures int
 }
 
-// play always takes the first step whose transaction is not waiting for a lock.
+// play runs a script. It always takes the first step whose transaction is not waiting for a lock.
 func (r *interleaving) play(sessions []*session, level, script string) {
 	for word := range strings.FieldsSeq(script) {
 		r.left = append(r.left, &step{verb: word[0], by: sessions[word[1]-'1'], item: strings.Trim(word[2:], "()")})
@@ -55,7 +56,7 @@ func (r *interleaving) play(sessions []*session, level, script string) {
 			if s.call == nil {
 				s.call = s.by.start(s.run)
 			}
-			if waiting[s.by] = s.call.blocked(); !waiting[s.by] {
+			if waiting[s.by] = s.call.isBlocked(); !waiting[s.by] {
 				r.left = slices.Delete(r.left, i, i+1)
 				r.record(s, s.call.wait())
 				break

@@ -24,7 +24,7 @@ const (
 
 var levels = []string{"read uncommitted", "read committed", "repeatable read", "serializable"}
 
-// probe is orders of statements that invite an anomaly.
+// probe is a set of statement orders that provoke an anomaly.
 type probe struct {
 	name    string
 	safeAt  int // the lowest level that rules it out, by section 13.2 of PostgreSQL's manual
@@ -60,7 +60,7 @@ func randomProbe(seed uint64, n int) probe {
 	return p
 }
 
-// Observation is what one probe showed at one isolation level.
+// Observation is the result of one probe at one isolation level.
 type Observation struct {
 	Probe, Level         string
 	Allowed              bool       // the manual allows an anomaly here
@@ -72,7 +72,8 @@ type Observation struct {
 // maxRandom limits the random histories of Isolation.
 const maxRandom = 100_000
 
-// Isolation runs the classic anomalies and so many random interleavings at each isolation level, and judges what the server answered.
+// Isolation runs the classic anomalies and the given number of random interleavings at each isolation level, and judges
+// the server's answers.
 func Isolation(ctx context.Context, server *servers.Server, seed uint64, random int) (all []Observation, err error) {
 	if random < 1 || random > maxRandom {
 		return nil, fmt.Errorf("%d random histories: must be from 1 to %d", random, maxRandom)

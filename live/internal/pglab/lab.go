@@ -40,8 +40,8 @@ const (
 	staleToken           = "ZF002"
 )
 
-// lab is the sessions of one experiment. The first unexpected error cancels its context, after which every statement returns at
-// once. So an experiment reads as a script, and inLab reports the error.
+// lab holds the sessions of one experiment. The first unexpected error cancels its context, after which every statement
+// returns at once. So an experiment reads as a script, and inLab reports the error.
 type lab struct {
 	ctx      context.Context
 	fail     context.CancelCauseFunc
@@ -86,7 +86,7 @@ func (l *lab) session(name string) *session {
 	return s
 }
 
-// answer is what a statement returned.
+// answer is the result of a statement.
 type answer struct {
 	rows  int64  // of exec
 	value string // of query
@@ -141,26 +141,26 @@ func (s *session) value(statement string, args ...any) string {
 	return s.lab.must(s.query(statement, args...)).value
 }
 
-// call is statements of one session that may have to wait for another.
+// call holds statements of one session that may have to wait for another.
 type call struct {
 	by     *session
 	done   chan struct{}
 	answer answer
 }
 
-// start returns when the statements have ended or wait for a lock.
+// start runs statements in the background, and returns when they have ended or wait for a lock.
 func (s *session) start(statements func() answer) *call {
 	c := &call{by: s, done: make(chan struct{})}
 	go func() {
 		c.answer = statements()
 		close(c.done)
 	}()
-	c.blocked()
+	c.isBlocked()
 	return c
 }
 
-// blocked waits until the call has ended or waits for a lock, and says which.
-func (c *call) blocked() bool {
+// isBlocked waits until the call has ended or waits for a lock, and reports whether it waits.
+func (c *call) isBlocked() bool {
 	for pause := time.Millisecond; ; pause = min(2*pause, 50*time.Millisecond) {
 		select {
 		case <-c.done:

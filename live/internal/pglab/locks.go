@@ -62,10 +62,10 @@ func (w *watch) run(l *lab) {
 	t1.do(updateAccount, 5)
 	ask := func(s *session, row int) *call { return s.start(func() answer { return s.exec(updateAccount, row) }) }
 	chain := []*call{ask(t2, 3), ask(t1, 2), ask(t4, 5)}
-	w.look("a chain", deadlock.Acyclic.Name)
+	w.addStage("a chain", deadlock.Acyclic.Name)
 	t3.do("SAVEPOINT asking")
 	closing := ask(t3, 1)
-	w.look("a cycle", deadlock.Acyclic.Name)
+	w.addStage("a cycle", deadlock.Acyclic.Name)
 
 	// A wait keeps the timeout that it began with. So T3 withdraws its request and repeats it; the log shows the two as one wait.
 	l.admin.do("SELECT pg_cancel_backend($1)", t3.pid)
@@ -73,14 +73,14 @@ func (w *watch) run(l *lab) {
 	t3.do("ROLLBACK TO asking; SET LOCAL deadlock_timeout = '1ms'")
 	w.declare(t3, t3.exec(updateAccount, 1))
 	t3.do("ROLLBACK")
-	w.look("T3 is aborted", deadlock.NoPhantom, deadlock.RightVictim)
+	w.addStage("T3 is aborted", deadlock.NoPhantom, deadlock.RightVictim)
 	for _, c := range chain {
 		l.must(c.wait())
 		w.readWaits()
 		c.by.do("COMMIT")
 		note(w.log, c.by.name, "commit")
 	}
-	w.look("the others commit", deadlock.Resolved)
+	w.addStage("the others commit", deadlock.Resolved)
 }
 
 // declare records the cycle that the server names in its error.
@@ -111,8 +111,8 @@ func (w *watch) readWaits() {
 	}
 }
 
-// look reads the waits and judges the log so far.
-func (w *watch) look(name string, rules ...string) {
+// addStage reads the waits and judges the log so far.
+func (w *watch) addStage(name string, rules ...string) {
 	w.readWaits()
 	var ours, theirs []string
 	g := deadlock.WaitsFor(w.log, len(w.log.Events))

@@ -8,7 +8,7 @@ import (
 	"fence/live/internal/servers"
 )
 
-// sale is two buyers of one seat.
+// sale is a race of two buyers for one seat.
 type sale struct {
 	method, level string
 	buy           func(*session) answer
@@ -24,7 +24,7 @@ func (s *session) seats() int64 {
 	return n
 }
 
-func conditionally(s *session) answer { return s.exec(recipe("sell")) }
+func sellConditionally(s *session) answer { return s.exec(recipe("sell")) }
 
 func readThenWrite(s *session) answer {
 	if n := s.seats(); n > 0 {
@@ -37,7 +37,7 @@ func readThenWrite(s *session) answer {
 // The columns are method, isolation, sold, seats_left and the second buyer's error.
 func LastSeat(ctx context.Context, server *servers.Server) (frame.Frame, error) {
 	sales := []*sale{
-		{method: "conditional update", level: levels[readCommitted], buy: conditionally},
+		{method: "conditional update", level: levels[readCommitted], buy: sellConditionally},
 		{method: "read, then write", level: levels[readCommitted], buy: readThenWrite},
 		{method: "read, then write", level: levels[repeatableRead], buy: readThenWrite},
 	}

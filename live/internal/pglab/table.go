@@ -53,7 +53,7 @@ func Tokens(ctx context.Context, server *servers.Server) (frame.Frame, error) {
 				b.do("BEGIN")
 				l.must(m.write(a, "A", tokens[0]))
 				second := b.start(func() answer { return m.write(b, "B", tokens[1]) })
-				waited.Append(second.blocked())
+				waited.Append(second.isBlocked())
 				a.do("COMMIT")
 				applied.Append(l.refusal(second.wait(), staleToken) == nil && second.wait().rows == 1)
 				b.do("COMMIT")

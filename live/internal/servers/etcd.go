@@ -34,7 +34,7 @@ func EtcdCluster(ctx context.Context, n int) (members []*Server, err error) {
 	return members, err
 }
 
-// startMembers returns the members that it made, with an error too.
+// startMembers starts the members of a cluster. It returns those that it created, even with an error.
 func startMembers(ctx context.Context, clientPorts, peerPorts []string) (members []*Server, err error) {
 	var cluster []string
 	for i, port := range peerPorts {

@@ -12,7 +12,7 @@ import (
 // Redis starts a Redis that keeps nothing on disk.
 func Redis(ctx context.Context) (*Server, error) { return startRedis(ctx, rand.Text()) }
 
-// OpenRedis is [Redis] without a password, for programs that are given only a host and a port.
+// OpenRedis is like [Redis] without a password, for programs that are given only a host and a port.
 func OpenRedis(ctx context.Context) (*Server, error) { return startRedis(ctx, "") }
 
 func startRedis(ctx context.Context, password string) (*Server, error) {

@@ -19,10 +19,10 @@ import (
 	"time"
 )
 
-// patience is how long a server may take to answer for the first time, on a machine that is very busy.
-const patience = 2 * time.Minute
+// startTimeout is how long a server may take to answer for the first time, on a machine that is very busy.
+const startTimeout = 2 * time.Minute
 
-// ErrPortTaken says that another program listens where a server was to.
+// ErrPortTaken reports that another program listens on the port of a server.
 var ErrPortTaken = errors.New("its port is taken; stop the program that listens there, or run this again for a new port")
 
 // A Server is one process with its folder. Its methods are for one goroutine at a time.
@@ -120,8 +120,8 @@ func (s *Server) await(ctx context.Context) error {
 		if err == nil {
 			return nil
 		}
-		if time.Since(began) > patience {
-			return fmt.Errorf("%s did not answer within %v: %w", name, patience, err)
+		if time.Since(began) > startTimeout {
+			return fmt.Errorf("%s did not answer within %v: %w", name, startTimeout, err)
 		}
 		select {
 		case <-ctx.Done():

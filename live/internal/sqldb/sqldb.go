@@ -43,7 +43,7 @@ func Postgres(ctx context.Context, address string) (*sql.DB, error) {
 	if err != nil {
 		return nil, err
 	}
-	return answering(ctx, sql.OpenDB(connector))
+	return checkConnection(ctx, sql.OpenDB(connector))
 }
 
 // SQLite opens or makes a database that several processes may use: a writer waits up to a minute for another.
@@ -54,10 +54,10 @@ func SQLite(ctx context.Context, path string) (*sql.DB, error) {
 	if err != nil {
 		return nil, err
 	}
-	return answering(ctx, db)
+	return checkConnection(ctx, db)
 }
 
-func answering(ctx context.Context, db *sql.DB) (*sql.DB, error) {
+func checkConnection(ctx context.Context, db *sql.DB) (*sql.DB, error) {
 	if err := db.PingContext(ctx); err != nil {
 		return nil, errors.Join(err, db.Close())
 	}

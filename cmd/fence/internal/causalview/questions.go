@@ -88,7 +88,7 @@ func (h *Log) Cone(of string) (*document.Table, error) {
 	s := h.table(slices.Concat(past, []int{e}, future, beside), false)
 	relation := slices.Concat(slices.Repeat([]string{"may have caused it"}, len(past)), []string{"itself"},
 		slices.Repeat([]string{"it may have caused"}, len(future)), slices.Repeat([]string{"concurrent"}, len(beside)))
-	s.Lead("relation", func(row int) string { return relation[row] })
+	s.PrependLabel("relation", func(row int) string { return relation[row] })
 	s.Notes = []string{fmt.Sprintf(`the event "%s" of %s happened after %s, before %d, and concurrently with %d`,
 		h.called(e), h.on(e), textutil.Count(len(past), "event"), len(future), len(beside))}
 	return s, nil

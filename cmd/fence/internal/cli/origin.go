@@ -14,7 +14,7 @@ import (
 
 // complete adds the program, the command and its input files to an origin.
 func (a *App) complete(from views.Origin) views.Origin {
-	return from.By(a.CommandLine(), a.InputFiles())
+	return from.WithCommand(a.CommandLine(), a.InputFiles())
 }
 
 // commentOrigin ends a LaTeX table with its parameters and input files, if it has any. The comments above the table

@@ -165,9 +165,9 @@ func (o *Output) aim() (err error) {
 	o.w = fileWriter{o}
 	beside := ""
 	switch {
-	case o.main.Direct():
+	case o.main.IsDirect():
 	case o.IsData():
-		beside = views.Beside
+		beside = views.MetaSuffix
 	case IsPicture(o.format):
 		beside = plots.Beside
 	}
@@ -216,7 +216,7 @@ func (o *Output) Commit(from views.Origin, rows frame.Schema) error {
 // commitFiles moves the files into place, and names the main one on a terminal.
 func (o *Output) commitFiles(files ...*outfile.File) error {
 	err := outfile.Commit(files...)
-	if err == nil && o.main != nil && !o.main.Direct() && shell.IsTerminal(o.App.Stderr) {
+	if err == nil && o.main != nil && !o.main.IsDirect() && shell.IsTerminal(o.App.Stderr) {
 		o.App.Remark("wrote %s", o.file)
 	}
 	return err
@@ -228,13 +228,13 @@ func (o *Output) commitAlone() error {
 	o.remarkUnlessBrief()
 	o.meta.Abort()
 	o.meta = nil
-	if o.marked && o.main != nil && !o.main.Direct() {
+	if o.marked && o.main != nil && !o.main.IsDirect() {
 		io.WriteString(o.main, signature.Marker(o.form(), o.length)) // Commit reports a failed write
 	}
-	if err := o.commitFiles(o.main); err != nil || o.main == nil || o.main.Direct() {
+	if err := o.commitFiles(o.main); err != nil || o.main == nil || o.main.IsDirect() {
 		return err
 	}
-	beside := o.file + views.Beside
+	beside := o.file + views.MetaSuffix
 	if !IsMetaFile(beside) {
 		return nil
 	}

@@ -51,7 +51,7 @@ func (o *Output) WriteRows(from views.Origin, f frame.Frame, show func(frame.Fra
 		return err
 	}
 	if f.Notes() == nil { // with a note, the schema has a digest, which shows if the data are replaced
-		f = evidence.Described(f, f.Caption())
+		f = evidence.WithDescription(f, f.Caption())
 	}
 	return o.Commit(from, evidence.Add(f, evidence.CaveatNotes(o.App.caveats...)...).Schema())
 }

@@ -44,7 +44,7 @@ func (m *model) writeResult(e *fencekit.Experiment, f frame.Frame, err error, p 
 	}
 	if picture {
 		figure, err := p.chart(f)
-		if text := views.Unmeasured(f); err != nil && text != "" {
+		if text := views.UnmeasuredAnswer(f); err != nil && text != "" {
 			return errors.New(text)
 		}
 		return o.WritePictureOf(cli.FromResult(m.originOf(e, f)), figure, err)

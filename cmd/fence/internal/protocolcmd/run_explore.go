@@ -190,7 +190,7 @@ func (r *runner) exploredSheet(x *runinput.Exploration) *document.Table {
 		s.Rows = append(s.Rows, []string{label.Rule(e.Text), e.Verdict.Outcome.String(), e.Verdict.Sentence})
 	}
 	if len(x.Expected) > 0 && x.Expected[0].Line > 0 {
-		s.Lead("line", func(row int) string { return strconv.Itoa(x.Expected[row].Line) })
+		s.PrependLabel("line", func(row int) string { return strconv.Itoa(x.Expected[row].Line) })
 	}
 	s.Drawing = r.counterexamples(x)
 	s.Notes = slices.Insert(slices.Clone(x.Workloads), min(1, len(x.Workloads)), covered(x))

@@ -64,7 +64,8 @@ func TestExploreInEveryForm(t *testing.T) {
 		case !strings.Contains(text, "rumour") || strings.Contains(text, "%!"):
 			t.Errorf("%s: got\n%s", form, text)
 		}
-		if beside, ok := all["x"+views.Beside]; ok != (form == "csv" || form == "json") || ok && !strings.Contains(beside, `"scenario": {`) {
+		if beside, ok := all["x"+views.MetaSuffix]; ok != (form == "csv" || form == "json") ||
+			ok && !strings.Contains(beside, `"scenario": {`) {
 			t.Errorf("%s: beside it stands\n%s", form, beside)
 		}
 		for name := range all {

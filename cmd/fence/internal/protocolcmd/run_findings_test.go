@@ -58,7 +58,7 @@ func TestOutcomesStandBesideData(t *testing.T) {
 	WriteFile(t, "mine.yaml", LossyScenario)
 	Fence(Words("run mine.yaml -o x.csv")...)
 	var beside struct{ Expected []views.Outcome }
-	if err := json.Unmarshal([]byte(Files(t)["x.csv"+views.Beside]), &beside); err != nil {
+	if err := json.Unmarshal([]byte(Files(t)["x.csv"+views.MetaSuffix]), &beside); err != nil {
 		t.Fatal(err)
 	}
 	want := views.Outcome{Line: 6, Expected: "b -> end", Outcome: "Violated",

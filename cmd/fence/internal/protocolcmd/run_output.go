@@ -252,7 +252,7 @@ func (r *runner) sheet(h *causalview.Log, run *runinput.Run) *document.Table {
 	for _, e := range run.Expected {
 		text := runinput.ExpectationText(e)
 		if r.o.Format() == "tex" { // a caption is no place for a list
-			s.Drawing += display.Hang(document.Typewritten, "", text)
+			s.Drawing += display.Hang(document.TypewriterWidth, "", text)
 			continue
 		}
 		s.Notes = append(s.Notes, text)

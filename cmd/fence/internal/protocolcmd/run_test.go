@@ -68,7 +68,7 @@ func TestRunsForms(t *testing.T) {
 			} else if !strings.Contains(text, "Checkout") || strings.Contains(text, "%!") {
 				t.Errorf("%s, %s: got\n%s", command, form, text)
 			}
-			if beside, ok := all["x"+views.Beside]; ok != (form == "csv" || form == "json") ||
+			if beside, ok := all["x"+views.MetaSuffix]; ok != (form == "csv" || form == "json") ||
 				ok && command[0] == 'r' && !strings.Contains(beside, `"scenario": {`) {
 				t.Errorf("%s, %s: beside it stands\n%s", command, form, beside)
 			}

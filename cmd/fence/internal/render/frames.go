@@ -50,7 +50,7 @@ func WithAnswer(o *cli.Output, answer screens.TableAnswer) func(frame.Frame, err
 			return o.WriteBrief(screens.Table(text, f))
 		}
 		return o.WriteRows(views.Origin{}, f, func(f frame.Frame) *document.Table {
-			t := firstRows(o, views.Labelled(f))
+			t := firstRows(o, views.LabelColumns(f))
 			t.Answer, t.Caption, t.CommandLast = text, textutil.Paragraph(f.Caption()), true
 			if screen := o.Screen(); screen.Terminal && o.Format() == "table" {
 				screens.WrapLabels(t, screen.Width)

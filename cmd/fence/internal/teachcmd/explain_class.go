@@ -115,7 +115,7 @@ func (x *explainer) isSubmission(path string) bool {
 	output, err := os.Stat(x.o.Flags().File)
 	isOutput := err == nil && os.SameFile(info, output)
 	return info.Mode().IsRegular() && !isOutput &&
-		!cli.IsMetaFile(strings.TrimSuffix(path, views.Beside)+views.Beside) &&
+		!cli.IsMetaFile(strings.TrimSuffix(path, views.MetaSuffix)+views.MetaSuffix) &&
 		!worksheet.IsMarks(textOfFile(path))
 }
 

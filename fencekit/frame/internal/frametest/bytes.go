@@ -9,9 +9,9 @@ import (
 	"fence/fencekit/frame"
 )
 
-// FromBytes makes a frame of bytes, for fuzz tests: the same frame of the same bytes, whatever they are. It has up to
-// 19 rows and up to 6 columns of any kinds with any cells, some of them missing, and a caption and Meta; where the
-// bytes end, zeros follow. All text is UTF-8 of at most 24 bytes, and no name is empty.
+// FromBytes builds a frame from any bytes, for fuzz tests. The same bytes give the same frame. It has up to 19 rows and
+// up to 6 columns of any kinds with any cells, some of them missing, and a caption and Meta; where the bytes end, zeros
+// follow. All text is UTF-8 of at most 24 bytes, and no name is empty.
 func FromBytes(data []byte) frame.Frame {
 	b := reader{data}
 	rows, width := b.below(20), b.below(7)
@@ -26,7 +26,7 @@ func FromBytes(data []byte) frame.Frame {
 	return f
 }
 
-// reader takes values off the front of bytes.
+// reader decodes values from the front of a byte slice.
 type reader struct{ data []byte }
 
 func (b *reader) next(n int) []byte {
@@ -39,7 +39,7 @@ func (b *reader) below(n int) int { return int(b.next(1)[0]) % n }
 
 func (b *reader) number() int64 { return int64(binary.LittleEndian.Uint64(b.next(8))) }
 
-// text takes up to 8 bytes; those that are not UTF-8 become the character that stands for them.
+// text decodes up to 8 bytes, and replaces invalid UTF-8 with U+FFFD.
 func (b *reader) text() string { return strings.ToValidUTF8(string(b.next(b.below(9))), "\uFFFD") }
 
 func (b *reader) column(name string, rows int) frame.Column {

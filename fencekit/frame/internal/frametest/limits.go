@@ -8,8 +8,8 @@ import (
 // ErrNoRoom is the error of a Room that is full.
 var ErrNoRoom = errors.New("frametest: no room left in the writer")
 
-// Room is a writer with room for so many bytes, such as a disk. The write that does not fit takes none of its bytes and
-// fails with ErrNoRoom, and so do all that follow.
+// Room is a writer that accepts a limited number of bytes, like a disk. The first write that does not fit writes
+// nothing and fails with ErrNoRoom, and so do all later ones.
 type Room int
 
 // Write implements io.Writer.
@@ -21,8 +21,8 @@ func (r *Room) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// Allocated returns how many bytes this process has allocated so far, those that were freed since included. The
-// difference of two calls is what the code between them took.
+// Allocated returns the number of bytes that this process has allocated so far, including those freed since. The
+// difference of two calls is the allocation of the code between them.
 func Allocated() uint64 {
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
