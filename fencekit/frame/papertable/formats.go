@@ -75,7 +75,7 @@ func (t *Table) Text() string {
 	t = new(*t)
 	t.Head = sliceutil.Map(t.Head, plain)
 	t.Rows = sliceutil.Map(t.Rows, func(row []string) []string { return sliceutil.Map(row, plain) })
-	text := strings.Join(sliceutil.Map(t.textBlocks(), (*Table).aligned), "\n")
+	text := strings.Join(sliceutil.Map(t.textBlocks(), (*Table).alignText), "\n")
 	for line := range strings.Lines(plain(t.Caption)) {
 		text += display.Hang(TextWidth, "", strings.TrimSpace(line))
 	}
@@ -97,8 +97,8 @@ func (t *Table) textWidths() []int {
 	}
 }
 
-// aligned returns the headings and the rows as text.
-func (t *Table) aligned() string {
+// alignText returns the headings and the rows as text.
+func (t *Table) alignText() string {
 	widths := t.textWidths()
 	var heads [][]string // from the bottom up
 	for i, head := range t.Head {
@@ -170,7 +170,7 @@ func (t *Table) HTML(details ...string) string {
 		return `style="text-align:left"`
 	}
 	tips := sliceutil.Map(sliceutil.UpTo(len(t.Head)), func(i int) string {
-		return strings.TrimSuffix(t.Names[i]+": "+t.Meanings[i], ": ")
+		return strings.TrimSuffix(t.Names[i]+": "+t.meanings[i], ": ")
 	})
 	b.WriteString("<table cellspacing=\"0\" cellpadding=\"6\">\n<thead>\n<tr>")
 	for i, head := range t.Head {

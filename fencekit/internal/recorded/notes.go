@@ -17,8 +17,8 @@ var TooShort = evidence.Caveat{
 	Remedy: "record for longer, or fit a distribution to the recording",
 }
 
-// wide is the share of its estimate from which the width of an interval needs an explanation.
-const wide = 0.5
+// wideShare is the width of an interval, as a share of its estimate, above which it needs an explanation.
+const wideShare = 0.5
 
 // Notes returns the notes of a cell whose limits are those of [Cell.Limits]. Without its numbers, it can be pooled and
 // subtracted only through those limits.
@@ -26,9 +26,9 @@ func (c Cell) Notes(withNumbers bool) []frame.Note {
 	low, high := c.Limits()
 	notes := []frame.Note{{Kind: evidence.Recorded}}
 	if withNumbers && !math.IsNaN(high) && !math.IsInf(high, 0) {
-		notes[0] = c.Note(high)
+		notes[0] = c.note(high)
 	}
-	if c.IsLimitedByRecording() && high-low > wide*math.Abs(c.Value) {
+	if c.IsLimitedByRecording() && high-low > wideShare*math.Abs(c.Value) {
 		notes = append(notes, evidence.CaveatNotes(TooShort)...)
 	}
 	return notes
@@ -37,9 +37,9 @@ func (c Cell) Notes(withNumbers bool) []frame.Note {
 // exactFields is the number of the fields in a note that keep all their digits. The next one counts the sections.
 const exactFields = 6
 
-// Note returns the note that stores the cell. high is the upper limit in the table. It identifies the cell, since cells
+// note returns the note that stores the cell. high is the upper limit in the table. It identifies the cell, since cells
 // that are computed from it inherit its notes. Files have the numbers in this order, so it must not change.
-func (c Cell) Note(high float64) frame.Note {
+func (c Cell) note(high float64) frame.Note {
 	fields := []float64{c.Value, c.Low, c.High, c.Least, c.Most, c.noise, float64(len(c.sections))}
 	var text []byte
 	for i, x := range slices.Concat(fields, c.sections, c.effects) {
@@ -80,8 +80,8 @@ func At(f frame.Frame, c frame.Column, row int) (Cell, bool) {
 	return read(c.Notes(row), f.Float(high, row))
 }
 
-// Converted gives the estimate name the cells of source, of which it is a multiple in each row. Its limits stay.
-func Converted(f frame.Frame, name, source string) frame.Frame {
+// CopyCells gives the estimate name the cells of source, of which it is a multiple in each row. Its limits stay.
+func CopyCells(f frame.Frame, name, source string) frame.Frame {
 	from, err := f.Column(source)
 	if err != nil || evidence.OfKind(frame.Must(frame.New(from)).Notes(), evidence.Recorded) == nil {
 		return f
@@ -96,7 +96,7 @@ func Converted(f frame.Frame, name, source string) frame.Frame {
 		if !ok || !(factor > 0) {
 			return evidence.OfKind(from.Notes(row), evidence.Recorded)
 		}
-		return []frame.Note{cell.Times(factor).Note(high)}
+		return []frame.Note{cell.Multiply(factor).note(high)}
 	}, name)
 }
 
