@@ -140,11 +140,11 @@ func withPerMillion(f frame.Frame, name, counter string) (frame.Frame, error) {
 // allows for any correlation between them.
 func withAppliedTotal(f frame.Frame, name string) (frame.Frame, error) {
 	const source = "applied_per_s"
-	totals, scaleRate := readEstimates(f, source), readFloats(f, "time_s", "time_end_s")
-	if totals == nil || scaleRate == nil {
+	totals, times := readEstimates(f, source), readFloats(f, "time_s", "time_end_s")
+	if totals == nil || times == nil {
 		return f, errors.New("it needs the columns time_s, time_end_s and " + source + " of time steps, as in rows=1s")
 	}
-	starts, ends, keys := scaleRate[0], scaleRate[1], rowKeys(f, source, listParameters(f, "time_s"))
+	starts, ends, keys := times[0], times[1], rowKeys(f, source, listParameters(f, "time_s"))
 	rows := sliceutil.UpTo(f.Rows())
 	slices.SortFunc(rows, func(a, b int) int { return cmp.Compare(starts[a], starts[b]) })
 	sums, reached := map[string]limits{}, map[string]float64{}

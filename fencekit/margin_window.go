@@ -75,7 +75,7 @@ func findWindowIn(seed uint64, sent []lease.Write, length, largest time.Duration
 func scoreWindow(writes []lease.Write, length, largest time.Duration) (cost float64) {
 	share := func(d time.Duration) float64 { return float64(d) / float64(length) }
 	late := slices.IndexFunc(writes, func(w lease.Write) bool { return !w.Live })
-	if late < 1 || !writes[late].Overwrites(&writes[late-1]) {
+	if late < 1 || !lease.Overwrites(&writes[late], &writes[late-1]) {
 		return noDamageCost
 	}
 	bad, victim := writes[late], writes[late-1]

@@ -12,7 +12,7 @@ func TestInWrites(t *testing.T) {
 	for x, want := range map[float64]string{3e-11: "3 times in 10^11 writes", 9.97e-10: "once in 10^9 writes",
 		2.54e-4: "2.5 times in 10,000 writes", 0.17: "1.7 times in 10 writes", 1.5: "1.5 times per write"} {
 		if got := formatPerWrite(x); got != want {
-			t.Errorf("inWrites(%g) = %q, want %q", x, got, want)
+			t.Errorf("formatPerWrite(%g) = %q, want %q", x, got, want)
 		}
 	}
 }

@@ -77,7 +77,10 @@ func newRace(e fencekit.Experiment, picked fencekit.Picked) (*race, error) {
 			r.score(r.runs[fence], posture, r.low)
 		}
 	}
-	for _, posture := range []lease.Posture{lease.Strict, lease.Validated} { // only the table has these
+	for _, posture := range lease.Postures() {
+		if posture.Rule == lease.Always || posture.Rule == lease.NotBelow {
+			continue // the picture has these, and only the table has the others
+		}
 		run, err := r.run(posture, off)
 		if err != nil {
 			return nil, err

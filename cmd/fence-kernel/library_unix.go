@@ -48,7 +48,8 @@ func (l *library) Paths() []string {
 		return nil // it may have been interrupted, so the next request tries again
 	}
 	found := slices.DeleteFunc(strings.Fields(string(output)), func(path string) bool {
-		return slices.Contains(strings.Split(path, "/"), "internal") || strings.HasPrefix(path, "vendor/")
+		isOurs := strings.HasPrefix(path, module+"/") // fence lab lists those that are meant for cells
+		return isOurs || slices.Contains(strings.Split(path, "/"), "internal") || strings.HasPrefix(path, "vendor/")
 	})
 	// In reverse order, math/rand/v2 precedes crypto/rand, and text/template precedes html/template.
 	slices.Sort(found)

@@ -66,9 +66,9 @@ func (c Column) Scaled(factor float64) Column {
 	return fresh(c.Name, values)
 }
 
-// Float returns a cell as [Column.Float] does, or NaN if the frame lacks the column.
+// Float returns a cell as [Column.Float] does, or NaN if the frame lacks the column or the row.
 func (f Frame) Float(column string, row int) float64 {
-	if i := f.find(column); i >= 0 {
+	if i := f.find(column); i >= 0 && 0 <= row && row < f.Rows() {
 		return f.cols[i].Float(row)
 	}
 	return math.NaN()

@@ -97,10 +97,11 @@ func (h Heading) In(unit string) Heading {
 // Over adds the number of trials to the heading of a sum, if all rows of f have the same.
 func (h Heading) Over(f Frame) Heading {
 	c, err := f.Column("trials")
-	if h.sum == "" || err != nil {
+	if h.sum == "" || err != nil || c.Kind() != Int && c.Kind() != Float {
 		return h
 	}
-	if trials := slices.Compact(c.Floats()); len(trials) == 1 && trials[0] > 0 {
+	trials := slices.Compact(c.Floats())
+	if len(trials) == 1 && 0 < trials[0] && trials[0] < 1<<53 && trials[0] == math.Trunc(trials[0]) {
 		h.sum += " of " + Counted(int(trials[0]), "trial")
 	}
 	return h

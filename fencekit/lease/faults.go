@@ -1,7 +1,6 @@
 package lease
 
 import (
-	"math/bits"
 	"slices"
 
 	"fence/internal/sliceutil"
@@ -50,9 +49,6 @@ var faults = []Fault{
 
 // Faults returns the descriptions of all sources, in the order in which tables show them.
 func Faults() []Fault { return slices.Clone(faults) }
-
-// Fault returns the description of a single source.
-func (s Sources) Fault() Fault { return faults[bits.TrailingZeros8(uint8(s))] }
 
 // SourceNames returns the names of all sources.
 func SourceNames() []string { return sliceutil.Map(faults, func(f Fault) string { return f.Name }) }

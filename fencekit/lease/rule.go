@@ -6,7 +6,7 @@ import (
 )
 
 // Rule determines whether the resource applies a write that has arrived. Any value but the constants below is an error,
-// and a panic in functions that return no error.
+// and a panic in functions that run it and return no error.
 type Rule int
 
 // The rules.
@@ -19,13 +19,15 @@ const (
 	numRules
 )
 
-// rules describes each rule. [Rule.admits] and [Resource.Admits] decide the writes.
-var rules = [numRules]struct {
+// A ruleRow describes a rule. [Rule.admits] and [Resource.Admits] decide the writes.
+type ruleRow struct {
 	storage string
 	refusal func(token, highest int64) Reason // nil if the rule refuses nothing
 	limit   func(token int64) int64           // nil if the rule does not compare tokens
 	needs   string                            // set if limit is nil
-}{
+}
+
+var rules = [numRules]ruleRow{
 	Always:   {storage: "no fence", limit: func(int64) int64 { return math.MaxInt64 }},
 	NotBelow: {storage: "fenced", refusal: explainOlder, limit: func(token int64) int64 { return token }},
 	Above:    {storage: "strict fence", refusal: explainUsed, limit: func(token int64) int64 { return token - 1 }},
@@ -50,20 +52,28 @@ func (r Rule) mustBeKnown() {
 	}
 }
 
+// row returns the description of r, which is empty for an unknown rule.
+func (r Rule) row() ruleRow {
+	if r < 0 || r >= numRules {
+		return ruleRow{}
+	}
+	return rules[r]
+}
+
 // Storage returns the words that follow the name of the storage in a figure.
-func (r Rule) Storage() string { return rules[r].storage }
+func (r Rule) Storage() string { return r.row().storage }
 
 // Limit returns the highest stored token that a write may replace. It reports false if a store cannot apply the rule
 // by comparing tokens.
 func (r Rule) Limit(token int64) (limit int64, ok bool) {
-	if rules[r].limit == nil {
+	if r.row().limit == nil {
 		return 0, false
 	}
-	return rules[r].limit(token), true
+	return r.row().limit(token), true
 }
 
 // Needs returns what a real store would need to apply the rule, or "" if it only has to compare tokens.
-func (r Rule) Needs() string { return rules[r].needs }
+func (r Rule) Needs() string { return r.row().needs }
 
 // Reason is the explanation of a refused write.
 type Reason struct {
@@ -75,10 +85,10 @@ type Reason struct {
 // Refusal returns why the resource refused a write with a token, given the highest token that it had seen. The reason
 // of [Above] rests on the tokens alone, so it suits any fence in a user's log. [Always] has no reason.
 func (r Rule) Refusal(token, highest int64) Reason {
-	if rules[r].refusal == nil {
+	if r.row().refusal == nil {
 		return Reason{}
 	}
-	return rules[r].refusal(token, highest)
+	return r.row().refusal(token, highest)
 }
 
 func explainOlder(token, highest int64) Reason {

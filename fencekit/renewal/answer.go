@@ -135,7 +135,7 @@ func (a *Advice) notConsidered() string {
 	sentences := []string{a.notCounted(), a.Lease.client()}
 	sentences = append(sentences, a.Assessment.Stated.details(), a.Lease.tips(), a.assumedOutages())
 	if a.today.outages.canStop || a.today.suspends() {
-		sentences = append(sentences, a.Lease.Behavior().Assumes)
+		sentences = append(sentences, a.Lease.behavior().Assumes)
 	}
 	return textutil.Paragraph(append(sentences, a.Lease.assumedTakeover())...)
 }

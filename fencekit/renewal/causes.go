@@ -42,7 +42,7 @@ func (a *Advice) try(l *Lease, n int) *trial {
 func (t *trial) causes() []*cause { return []*cause{&t.pauses, &t.outages, &t.work} }
 
 // suspends reports whether the holder can stop working without losing its lease.
-func (l *Lease) suspends() bool { return l.Behavior().Suspends() && l.Section == 0 }
+func (l *Lease) suspends() bool { return l.behavior().Suspends() && l.Section == 0 }
 
 // byPauses knows two kinds of step-down. The holder wakes up after its lease has ended but before another has it, or it
 // is suspended.
@@ -50,7 +50,7 @@ func (t *trial) byPauses() {
 	c := &t.pauses
 	c.both = from(t.moments, t.needs)
 	c.lost = c.both
-	endsEarlier := !t.Served || t.Delay > 0 || t.Behavior().RefusesOverdue || t.suspends()
+	endsEarlier := !t.Served || t.Delay > 0 || t.behavior().RefusesOverdue || t.suspends()
 	c.canStop = t.Section == 0 && !t.lastsUntilTaken() && endsEarlier
 	if !c.canStop {
 		return
@@ -79,7 +79,7 @@ func (t *trial) failover() time.Duration {
 
 // rebalance is the median time until the last of the other replicas has finished its work, if a takeover waits for it.
 func (t *trial) rebalance() time.Duration {
-	if !t.Behavior().Rebalances {
+	if !t.behavior().Rebalances {
 		return 0
 	}
 	rests := from(t.moments, func(m *moment) time.Duration { return min(m.rest, t.MaxSection) })

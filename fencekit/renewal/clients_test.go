@@ -8,7 +8,7 @@ import (
 
 func TestEveryPresetNamesItsVersion(t *testing.T) {
 	for _, p := range Presets() {
-		if p.Behavior().version == "" {
+		if p.behavior().version == "" {
 			t.Errorf("%s has no version", p.Name)
 		}
 	}

@@ -82,7 +82,7 @@ func (l *Lease) moments(n int, lengths []length) []moment {
 
 func (l *Lease) moment(s *dist.Stream, look *dist.Dist, section time.Duration) moment {
 	upTo := func(d time.Duration) time.Duration { return time.Duration(s.Float64() * float64(d)) }
-	m, b, period := moment{section: section, limit: never}, l.Behavior(), l.Retry
+	m, b, period := moment{section: section, limit: never}, l.behavior(), l.Retry
 	if b.Lag > 0 {
 		period += upTo(b.Lag)
 		for upTo(l.Retry+b.Lag) > period { // a longer period is hit more often
@@ -147,7 +147,7 @@ func (l *Lease) takeover(s *dist.Stream, look *dist.Dist, phase time.Duration) (
 
 // wakesWaiters reports whether the waiting replicas make an attempt at the instant when the lease ends.
 func (l *Lease) wakesWaiters() bool {
-	return l.Behavior().Waiting == Woken && !l.Served && !l.Seen
+	return l.behavior().Waiting == Woken && !l.Served && !l.Seen
 }
 
 // delayOfWoken returns how long a lock-delay holds up a replica that is woken when the lease ends.
@@ -168,14 +168,14 @@ func next(s *dist.Stream, look *dist.Dist, after, mean time.Duration) time.Durat
 }
 
 // lastsUntilTaken reports whether a late renewal succeeds as long as no other replica has taken the lease.
-func (l *Lease) lastsUntilTaken() bool { return l.Seen && !l.Behavior().dropsExpired }
+func (l *Lease) lastsUntilTaken() bool { return l.Seen && !l.behavior().dropsExpired }
 
 // ends is how long after a moment a renewal comes too late, whether or not another has the lease by then.
 func (l *Lease) ends(m *moment) time.Duration {
 	switch {
 	case l.lastsUntilTaken():
 		return m.taken
-	case l.Served && !l.Behavior().RefusesOverdue:
+	case l.Served && !l.behavior().RefusesOverdue:
 		return m.taken - l.Delay
 	}
 	return l.Lasts - m.phase

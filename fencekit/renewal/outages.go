@@ -51,7 +51,7 @@ type outage struct {
 	*moment
 }
 
-func (l *Lease) outage(kind outageKind, m *moment) outage { return outage{l, l.Behavior(), kind, m} }
+func (l *Lease) outage(kind outageKind, m *moment) outage { return outage{l, l.behavior(), kind, m} }
 
 // retry returns the time between two renewals that fail at once.
 func (o outage) retry() time.Duration { return cmp.Or(o.behavior.Retry, o.lease.Retry) }

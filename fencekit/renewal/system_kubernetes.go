@@ -23,7 +23,7 @@ func kubernetes() *system {
 	s.behavior.measured = true
 	s.behavior.applyWith = "In Go, set LeaseDuration, RenewDeadline and RetryPeriod."
 	// Up to 0.30, release calls Update without a deadline. library-go always sets a request timeout.
-	s.hazards = []hazard{{applies: func(l *Lease, _ concern) bool { return l.Behavior().ReleasesFirst },
+	s.hazards = []hazard{{applies: func(l *Lease, _ concern) bool { return l.behavior().ReleasesFirst },
 		Risk: Risk{Name: "endless-release", Severity: MayOverlap, Mark: "before 0.31",
 			Text:   "Before client-go 0.31, the release can hang, so any lease allows two leaders.",
 			Remedy: "There, create the lock with NewFromKubeconfig, which sets a request timeout."}}}

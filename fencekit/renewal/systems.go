@@ -112,7 +112,7 @@ func (l *Lease) jobName() string { return cmp.Or(l.rules().jobName, "job") }
 
 // client returns a sentence that names the modelled client, or "".
 func (l *Lease) client() string {
-	if version := l.Behavior().version; version != "" {
+	if version := l.behavior().version; version != "" {
 		return "This answer is for " + version + "."
 	}
 	return ""
@@ -120,8 +120,11 @@ func (l *Lease) client() string {
 
 func (s *system) longestSection() time.Duration { return cmp.Or(s.maxSection, longest) }
 
-// Behavior returns what the system does, given the lease's ClientOption. The caller must not change it.
-func (l *Lease) Behavior() *Behavior { return l.rules().behavior.With(l.ClientOption) }
+// Behavior returns a description of what the system does, given the lease's ClientOption.
+func (l *Lease) Behavior() *Behavior { return new(*l.behavior()) }
+
+// behavior is like Behavior, but shares the description with the preset.
+func (l *Lease) behavior() *Behavior { return l.rules().behavior.With(l.ClientOption) }
 
 var (
 	wholeLease = Fraction{Numerator: 1, Denominator: 1}

@@ -93,7 +93,7 @@ func (l *Lease) keepsDeadline() bool { return l.overlaps() && l.releaseWait() > 
 
 // tolerateErrors adds the client option without which no lease survives a failed request, if there is one.
 func (l *Lease) tolerateErrors() {
-	if b := l.Behavior(); b.StopsAtError && !b.Suspends() {
+	if b := l.behavior(); b.StopsAtError && !b.Suspends() {
 		l.ClientOption = b.Option
 	}
 }
@@ -152,7 +152,7 @@ func (l *Lease) lax(step time.Duration) *Lease {
 	}
 	if l.Deadline > 0 {
 		room := l.Lasts - l.Retry - l.Timeout - l.noticeDelay() - step
-		if l.Behavior().ReleasesFirst {
+		if l.behavior().ReleasesFirst {
 			room /= 2
 		}
 		l.Deadline = max(1, room.Truncate(step))

@@ -10,6 +10,7 @@ import (
 	"path"
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // engine lists the packages that simulate and judge runs. Their results may depend only on the seed: not on the
@@ -59,6 +60,8 @@ var forbiddenImports = []struct {
 		[]string{"fencekit/lease"}, []string{"os/...", "net/...", "syscall"},
 		"the lease engine does no input or output",
 	},
+	{[]string{"fencekit/lease"}, []string{"fencekit/audit"}, "the audit checks the engine's counters"},
+	{[]string{"fencekit/audit"}, []string{"fencekit/lease"}, "the audit checks the engine's counters"},
 }
 
 // forbiddenNames lists the functions and methods that the engine must not use, by import path.
@@ -78,8 +81,9 @@ var goBuild = regexp.MustCompile(`(?m)^//go:build `)
 
 func checkForbiddenImports(p *pkg) []string {
 	return p.imports(func(s source, imported string) string {
+		path := strings.TrimPrefix(imported, p.module+"/")
 		for _, f := range forbiddenImports {
-			if !s.test && slices.Contains(f.packages, p.dir) && anyMatch(f.paths, imported) {
+			if !s.test && slices.Contains(f.packages, p.dir) && anyMatch(f.paths, path) {
 				return fmt.Sprintf("%s imports %s: %s", p.dir, imported, f.why)
 			}
 		}

@@ -53,7 +53,7 @@ func findRace(ctx context.Context, e fencekit.Experiment, matches func(late, new
 			if fate != lease.IsApplied {
 				return
 			}
-			if w.Counted && stored != nil && w.Overwrites(stored) && matches(w, stored) {
+			if w.Counted && stored != nil && lease.Overwrites(w, stored) && matches(w, stored) {
 				// Both the lease and the wait for the late write need some of the width.
 				wait := float64(w.Arrive-stored.Arrive) / float64(e.Params.Lease)
 				cost := 10*float64(stored.Grant-w.Grant) + math.Abs(wait-0.6)
@@ -94,7 +94,7 @@ func findSurvivor(ctx context.Context, e fencekit.Experiment, margin time.Durati
 				return
 			}
 			plain := stored != nil && stored.Arrive < w.Arrive && w.Believed == w.Remaining && !w.Promised
-			if plain && w.Counted && w.Overwrites(stored) {
+			if plain && w.Counted && lease.Overwrites(w, stored) {
 				found = &example{seed: seed, from: w.Arrive, to: w.Arrive}
 			}
 			stored = w

@@ -2,6 +2,7 @@ package leasereport
 
 import (
 	"html/template"
+	"math/bits"
 	"slices"
 
 	"fence/fencekit/lease"
@@ -26,8 +27,13 @@ func sourcesWithCards() (sources []lease.Sources) {
 			sources = append(sources, s.Source)
 		}
 	}
-	slices.SortFunc(sources, func(a, b lease.Sources) int { return a.Fault().Card - b.Fault().Card })
+	slices.SortFunc(sources, func(a, b lease.Sources) int { return describeFault(a).Card - describeFault(b).Card })
 	return sources
+}
+
+// describeFault returns the description of a single source.
+func describeFault(source lease.Sources) lease.Fault {
+	return lease.Faults()[bits.TrailingZeros8(uint8(source))]
 }
 
 // faultList returns the names of the faults that match a condition, and their number.
@@ -35,7 +41,7 @@ func faultList(matches func(lease.Sources) bool) (string, int64) {
 	var names []string
 	for _, source := range faults {
 		if matches(source) {
-			names = append(names, source.Fault().Noun)
+			names = append(names, describeFault(source).Noun)
 		}
 	}
 	return textutil.Join(names, "and"), int64(len(names))
@@ -85,7 +91,7 @@ func (r *Report) faultText(source lease.Sources) template.HTML {
 	v := r.intro.faults[source]
 	bare, checked, fenced := outcomeUnder(v, lease.Unprotected), outcomeUnder(v, lease.Check),
 		outcomeUnder(v, lease.Fencing)
-	cause := template.HTML(template.HTMLEscapeString(source.Fault().Cause))
+	cause := template.HTML(template.HTMLEscapeString(describeFault(source).Cause))
 	var remedy template.HTML
 	switch source {
 	case lease.Pauses:

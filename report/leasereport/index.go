@@ -134,7 +134,7 @@ func (r *Report) cards() (cards []card, err error) {
 			return nil, err
 		}
 		bare := r.intro.outcomeAlone(source)
-		cards = append(cards, card{source.Fault().Title, sketch, bare.destroyed, bare.late, r.faultText(source)})
+		cards = append(cards, card{describeFault(source).Title, sketch, bare.destroyed, bare.late, r.faultText(source)})
 	}
 	return cards, nil
 }

@@ -146,9 +146,9 @@ func (c claimChecker) checkFaults() {
 		adds := func(column string) bool { return cell("unprotected", column) > none("unprotected", column) }
 		c.says(plainText(string(c.r.faultText(source))), "adds no unlocked write", !adds("unlocked_arrived"))
 		if lead := strings.ToLower(c.r.faultsLead()); !strings.HasPrefix(lead, "each") {
-			c.says(lead, source.Fault().Noun, adds("work_destroyed"))
+			c.says(lead, describeFault(source).Noun, adds("work_destroyed"))
 		}
-		c.says(note, source.Fault().Noun, c.r.base.Sources&source == 0)
+		c.says(note, describeFault(source).Noun, c.r.base.Sources&source == 0)
 	}
 	steps := c.table("failover=none sources=steps margin=" + c.r.intro.stepMargin(&c.r.base).String())
 	text := plainText(string(c.r.faultText(lease.Steps)))
