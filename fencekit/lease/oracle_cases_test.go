@@ -308,7 +308,7 @@ func (g *generator) published() lease.Params {
 func TestEngineEqualsOracle(t *testing.T) {
 	testenv.Slow(t)
 	defer debug.SetGCPercent(debug.SetGCPercent(1000)) // the heap is tiny, and collecting it took a third of the time
-	seen := &sights{}
+	seen := &sights{counts: map[int]int{}}
 	n := oracleCases()
 	ran := 0
 	for i := range n {
@@ -539,7 +539,7 @@ func compareDial(c *oracleCase) string {
 
 // sights counts what the cases held, to prove that none of the corners was missed.
 type sights struct {
-	counts [numSights]int
+	counts map[int]int
 }
 
 const (
@@ -566,8 +566,7 @@ const (
 	ranOut
 	reissued
 	published
-	counters
-	numSights = counters + int(lease.NumCounters)*6
+	counters // followed by one sight for each posture and counter
 )
 
 var sightNames = [counters]string{"zero think", "zero work, gap and wire", "an instant with several passes",
