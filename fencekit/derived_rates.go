@@ -10,7 +10,6 @@ import (
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/internal/recorded"
 	"fence/internal/input/duration"
-	"fence/internal/sliceutil"
 )
 
 // A conversion computes one kind of rate of a counter from the other columns of a table.
@@ -52,7 +51,7 @@ func readFloats(f frame.Frame, names ...string) (cells [][]float64) {
 		if err != nil {
 			return nil
 		}
-		cells = append(cells, sliceutil.Map(sliceutil.UpTo(c.Len()), func(row int) float64 { return c.Float(row) }))
+		cells = append(cells, c.Floats())
 	}
 	return cells
 }

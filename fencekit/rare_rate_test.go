@@ -18,8 +18,10 @@ func TestInWrites(t *testing.T) {
 }
 
 func TestOnlyTheExampleOfAFirmRateIsTypical(t *testing.T) {
-	firm := RareRate{PerWrite: frame.Limits{3e-11, 2e-11, 4e-11}, PerYear: frame.Limits{5e-4, 4e-4, 6e-4}}
-	rough := RareRate{PerWrite: frame.Limits{math.NaN(), 0, 4e-11}, PerYear: frame.Limits{math.NaN(), 0, 1e-3}}
+	firm := RareRate{PerWrite: frame.Limits{Estimate: 3e-11, Low: 2e-11, High: 4e-11},
+		PerYear: frame.Limits{Estimate: 5e-4, Low: 4e-4, High: 6e-4}}
+	rough := RareRate{PerWrite: frame.Limits{Estimate: math.NaN(), Low: 0, High: 4e-11},
+		PerYear: frame.Limits{Estimate: math.NaN(), Low: 0, High: 1e-3}}
 	const typical = "This happens once in 2,000 years. That is 3 times in 10^11 writes (95 % interval: 2 to 4). " +
 		"The trial shown is typical of those in which it happens."
 	if got := describeRarity(firm, true); got != typical {

@@ -106,7 +106,8 @@ func (t *hashTable) number(key int64, more int) int32 {
 	if 2*len(t.keys) >= len(t.slots) {
 		const many = 1 << 14 // after that, most keys are likely to differ
 		keys := t.keys
-		if t.bits = max(t.bits+2, 6); len(keys) >= many {
+		t.bits = max(t.bits+2, 6)
+		if len(keys) >= many {
 			t.bits = bits.Len(uint(2 * (len(keys) + more)))
 		}
 		t.slots, t.keys = make([]int32, 1<<t.bits), make([]int64, 0, min(1<<(t.bits-1), len(keys)+more+1))

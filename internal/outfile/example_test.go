@@ -136,7 +136,7 @@ func ExampleFile_Commit() {
 }
 
 // A device has at once what is written to it.
-func ExampleFile_Direct() {
+func ExampleFile_IsDirect() {
 	file, err := outfile.Create(os.DevNull)
 	if err != nil {
 		fmt.Println(err)
