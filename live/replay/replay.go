@@ -66,8 +66,8 @@ func fault(rule, format string, args ...any) error { return &Fault{rule, fmt.Spr
 
 // Supported says what of a schedule or a posture cannot be replayed.
 func Supported(s *lease.Schedule, posture lease.Posture) error {
-	if err := posture.Rule.Validate(); err != nil {
-		return fmt.Errorf("the posture %s: %w", posture.Name, err)
+	if err := posture.Validate(); err != nil {
+		return err
 	}
 	var parameter string
 	switch p := s.Params; {
