@@ -1,6 +1,7 @@
 package lease
 
 import (
+	"math/rand/v2"
 	"strings"
 	"testing"
 )
@@ -63,5 +64,39 @@ func TestValidateAndTheEngineKnowTheSameRules(t *testing.T) {
 		if err != nil && !strings.Contains(err.Error(), `posture "mine"`) {
 			t.Errorf("rule %d: %q does not name the posture", rule, err)
 		}
+	}
+}
+
+// Tables print an exact 0 where Prevents holds, so no trial may ever count such an event.
+func TestWhatAPosturePreventsNeverHappens(t *testing.T) {
+	rng := rand.New(rand.NewPCG(1, 2))
+	postures := Postures()
+	var seen Counts
+	for range 100 {
+		p := randomParams(rng)
+		for i, counts := range total(p, 5, postures...) {
+			for k := range NumCounters {
+				seen[k] += counts[k]
+				if counts[k] > 0 && postures[i].Prevents(&p, k) {
+					t.Fatalf("%s prevents %v, but has %d with %+v", postures[i].Name, k, counts[k], p)
+				}
+			}
+		}
+	}
+	for _, k := range []Counter{Aborted, UnlockedApplied, WorkDestroyed, NewerOverwritten, SameToken, Refused} {
+		if seen[k] == 0 {
+			t.Errorf("no trial had %v, so the test says nothing about it", k)
+		}
+	}
+}
+
+func TestPosturesAreFoundByName(t *testing.T) {
+	for _, p := range Postures() {
+		if got := PostureNamed(p.Name); got != p || !got.IsBuiltIn() {
+			t.Errorf("got %+v, want the built-in %+v", got, p)
+		}
+	}
+	if own := PostureNamed("mine"); own != (Posture{Name: "mine"}) || own.IsBuiltIn() {
+		t.Errorf("got %+v for a user's posture, want only its name", own)
 	}
 }
