@@ -8,6 +8,7 @@ import (
 
 	"fence/internal/arith"
 	"fence/internal/input/timestamp"
+	"fence/internal/notebook/cellhooks"
 )
 
 // texts holds the cells of a text column as numbers of words. Sorting, joining and grouping then move and compare
@@ -16,6 +17,8 @@ type texts struct {
 	*lexicon
 	at []int32 // the word of each cell; 0 for a missing one
 }
+
+func init() { cellhooks.PrivateValues = append(cellhooks.PrivateValues, texts{}) }
 
 // A lexicon is shared by a column and by all selections of its rows, so it may have words that no cell has.
 type lexicon struct {

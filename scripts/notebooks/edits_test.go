@@ -74,7 +74,7 @@ func TestImportsAndCommands(t *testing.T) {
 		{code: "var who = flag.String(`who`, ``, ``)\n%args --who=Ada\n*who", shows: "Ada"},
 		{code: "evidence := struct{ Columns int }{4}"},
 		{code: "evidence.Columns", shows: "4"},
-		{code: "evidence.Columns + len(captions.Of(frame.Frame{}))", fails: true, shows: "undefined: captions"},
+		{code: "len(families.All) > 0", shows: "true"},
 		{code: "!*rm go.work && go work init .\n1 + 1", shows: "2"},
 		{code: "!*rm go.work\n1 + 2", shows: "3"},
 	}...)

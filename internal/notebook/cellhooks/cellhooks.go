@@ -30,6 +30,10 @@ var (
 	Changed = func(functions any, versions Versions) string { return "" }
 )
 
+// PrivateValues has a value of each unexported type that a library keeps in an interface. A cell cannot name such a
+// type, and could not store it otherwise. Libraries add theirs when they are initialized.
+var PrivateValues []any
+
 // Versions holds hashes by name.
 type Versions map[string]uint64
 

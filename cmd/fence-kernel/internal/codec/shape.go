@@ -47,7 +47,7 @@ var handles = map[string]handle{
 
 var specialKinds = map[string]reflect.Kind{
 	"sync.Pool": kindCache, "sync.copyChecker": kindCache, "sync.Mutex": kindMutex, "sync.RWMutex": kindMutex,
-	"sync.WaitGroup": kindGroup, "sync.Map": kindSyncMap, "fence/fencekit/frame.wordCache": kindCache,
+	"sync.WaitGroup": kindGroup, "sync.Map": kindSyncMap, module + "/fencekit/frame.wordCache": kindCache,
 }
 
 // module is the path of this module, which whoever publishes it changes.
