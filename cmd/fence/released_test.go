@@ -234,6 +234,7 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 		{"compare --params 0.9.0/params.yaml --print-params", "0.9.0/params.yaml"},
 		{"lanes --schedule 0.10.0/long.json -f log", "0.10.0/long.log"},
 		{"compare --params 0.10.0/params.yaml --print-params", "0.10.0/params.yaml"},
+		{"compare --params 0.11.0/params.yaml --print-params", "0.11.0/params.yaml"},
 		{"snapshot solve 0.6.0/exercise.yaml -f csv", "0.6.0/exercise.csv"},
 	} {
 		got, want := MustRun(t, append(Words(c.args), "--quiet")...), ReadFile(t, c.want)

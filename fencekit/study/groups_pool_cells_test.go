@@ -113,6 +113,15 @@ func TestReleasedSumsKeepTheirMeaning(t *testing.T) {
 	}
 }
 
+func TestReleasedPartsKeepTheErrorOfTheirRecording(t *testing.T) {
+	const column = "work_destroyed_per_trial"
+	got := releasedParts("0.11.0", "recorded").GroupBy("posture").Mean(column).f.Limits(column, 0)
+	want := Read(notedTables11+"pooled.csv").f.Limits(column, 0)
+	if !(math.Abs(got.Low-want.Low)+math.Abs(got.High-want.High) < (want.High-want.Low)*1e-6) {
+		t.Errorf("the parts give %v, and gave %v when they were saved", got, want)
+	}
+}
+
 func TestReleasedPartsStillPool(t *testing.T) {
 	read := func(name string) Table { return releasedParts("0.9.0", name) }
 	const column = "work_destroyed_per_write"
