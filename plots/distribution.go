@@ -187,7 +187,7 @@ func checkNoLineNames(c *chart.Chart) error {
 func sizes(groups []valueGroup, f frame.Frame) string {
 	counts := sliceutil.Map(withValues(groups), func(g valueGroup) int { return len(g.sorted) })
 	least, most := slices.Min(counts), slices.Max(counts)
-	trials := evidence.OfKind(f.Notes(), evidence.Trials)
+	trials := evidence.FindNotes(f, evidence.Trials)
 	switch {
 	case least < most:
 		return "The series have " + frame.Grouped(int64(least)) + " to " + frame.Counted(most, "value")

@@ -197,7 +197,7 @@ func (p Parts) Setup() string {
 // ForTable returns the caption of a saved table, up to its caveats.
 func (p Parts) ForTable(f frame.Frame, results []string) string {
 	// The remarks may be a description already, but not one of a summary that was computed later.
-	isSummary := evidence.OfKind(f.Notes(), evidence.Description) == nil &&
+	isSummary := evidence.FindNotes(f, evidence.Description) == nil &&
 		slices.ContainsFunc(evidence.Columns(f), func(c frame.Column) bool { return c.Meta.Meaning != "" })
 	if p.Heading == "" && p.Search == "" && (p.Trials != "" || p.Remarks == "" || isSummary) {
 		p.Heading = describeSubject(f, results)
@@ -227,7 +227,7 @@ func describeSubject(f frame.Frame, results []string) string {
 	text := joinMeasures(sliceutil.Distinct(what))
 	if text == "" || len(strings.Fields(text)) > mostWords {
 		text = "results"
-		if evidence.OfKind(f.Notes(), evidence.Trials) != nil {
+		if evidence.FindNotes(f, evidence.Trials) != nil {
 			text = "simulation results"
 		}
 	}
@@ -255,7 +255,7 @@ func joinMeasures(labels []string) string {
 // describeSearches returns the phrase that says what the rows were searched for. If they come from several searches, it
 // states the words that those begin with once, and names the rows of each unless that repeats its target.
 func describeSearches(f frame.Frame) string {
-	notes := evidence.OfKind(f.Notes(), evidence.Search)
+	notes := evidence.FindNotes(f, evidence.Search)
 	if notes == nil {
 		return ""
 	}
@@ -280,7 +280,7 @@ func describeSearches(f frame.Frame) string {
 func describeFaults(f frame.Frame) string {
 	const mostNamed = 3
 	scoped := func(n frame.Note) string { return evidence.WithScope(f, n) }
-	notes := evidence.OfKind(f.Notes(), evidence.Faults)
+	notes := evidence.FindNotes(f, evidence.Faults)
 	if len(notes) > mostNamed {
 		return " with various faults"
 	}

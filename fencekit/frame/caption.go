@@ -43,10 +43,9 @@ func (f Frame) WithCaption(text string) Frame {
 // sentences returns the notes that the caption shows, with the doubts last.
 func (f Frame) sentences() (shown []Note) {
 	largest := map[string]int{} // by kind, the position of the note that has a Value
-	for _, note := range f.Notes() {
+	for _, note := range f.NotesWhere(func(n Note) bool { return n.InCaption && n.Text != "" }) {
 		i, known := largest[note.Kind]
 		switch {
-		case !note.InCaption || note.Text == "":
 		case note.Value == 0:
 			shown = append(shown, note)
 		case !known:

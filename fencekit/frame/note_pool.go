@@ -1,10 +1,6 @@
 package frame
 
-import (
-	"slices"
-
-	"fence/internal/sliceutil"
-)
+import "slices"
 
 // pool returns the notes of a value that is computed from cells with the given sets of notes. Of the notes that differ
 // only in their Value, it keeps the smallest and the largest.
@@ -84,6 +80,6 @@ func (s Summary) notes(sources []*cellNotes) (all *cellNotes) {
 
 // doubts returns the doubts about any cell of the frame, for cells that show or summarise all of it.
 func (f Frame) doubts() *cellNotes {
-	doubts := sliceutil.Where(f.Notes(), Note.isDoubt)
+	doubts := f.NotesWhere(Note.isDoubt)
 	return (&cellNotes{sets: [][]Note{pool([][]Note{doubts, nil})}}).edited(ofOtherQuantity)
 }

@@ -77,7 +77,7 @@ func AssumptionNotes(texts ...string) (notes []frame.Note) {
 
 // Assumptions returns what the cells of a frame assume, for a screen.
 func Assumptions(f frame.Frame) []string {
-	return sliceutil.Distinct(sliceutil.Map(OfKind(f.Notes(), Assumption, Hint), func(n frame.Note) string {
+	return sliceutil.Distinct(sliceutil.Map(FindNotes(f, Assumption, Hint), func(n frame.Note) string {
 		if n.InCaption {
 			return WithScope(f, n)
 		}
@@ -104,7 +104,7 @@ func WithoutCaveats(f frame.Frame) frame.Frame {
 // them. Select the columns that are shown first.
 func Caveats(f frame.Frame) (caveats []Caveat) {
 	const mostOfAKind, mostRemedies = 8, 3
-	notes := f.Notes()
+	notes := f.NotesWhere(func(n frame.Note) bool { return IsCaveat(n) || strings.HasPrefix(n.Kind, remedyFor) })
 	ofKind, omitted := map[string]int{}, 0
 	for _, n := range keepLargest(sliceutil.Where(notes, IsCaveat)) {
 		ofKind[n.Kind]++
@@ -170,7 +170,7 @@ func hasNote(f frame.Frame, note frame.Note) func(row int) bool {
 // InAllRows returns the texts of the notes of a kind that every row has.
 func InAllRows(f frame.Frame, kind string) []string {
 	isInAll := func(n frame.Note) bool { return sliceutil.Count(sliceutil.UpTo(f.Rows()), hasNote(f, n)) == f.Rows() }
-	return Texts(sliceutil.Where(OfKind(f.Notes(), kind), isInAll), kind)
+	return Texts(sliceutil.Where(FindNotes(f, kind), isInAll), kind)
 }
 
 // HasShortRecording reports whether a cell has the caveat [ShortRecording].

@@ -180,6 +180,11 @@ func OfKind(notes []frame.Note, kinds ...string) []frame.Note {
 	return sliceutil.Where(notes, func(n frame.Note) bool { return slices.Contains(kinds, n.Kind) })
 }
 
+// FindNotes returns the distinct notes of a frame that have one of the kinds.
+func FindNotes(f frame.Frame, kinds ...string) []frame.Note {
+	return f.NotesWhere(func(n frame.Note) bool { return slices.Contains(kinds, n.Kind) })
+}
+
 // Texts returns the distinct texts of the notes that have one of the kinds.
 func Texts(notes []frame.Note, kinds ...string) []string {
 	return sliceutil.Distinct(sliceutil.Map(OfKind(notes, kinds...), func(n frame.Note) string { return n.Text }))

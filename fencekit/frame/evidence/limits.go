@@ -109,7 +109,7 @@ func WithValues(f frame.Frame, c frame.Column, values []float64) frame.Frame {
 // WithRecordingBounds gives the named rates per hour or year the bound that the note Unrecorded implies. Only tables
 // that were stored up to 0.10.0 have that note, and their limits omit the error of the recording.
 func WithRecordingBounds(f frame.Frame, names ...string) frame.Frame {
-	if OfKind(f.Notes(), Unrecorded) == nil {
+	if FindNotes(f, Unrecorded) == nil {
 		return f
 	}
 	for _, name := range names {

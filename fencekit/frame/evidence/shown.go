@@ -16,23 +16,19 @@ import (
 // CaveatsOfShown returns the caveats that concern the named columns or the parameters of a result. It ignores unknown
 // names.
 func CaveatsOfShown(f frame.Frame, shown []string) []Caveat {
-	if f.Notes() == nil {
-		return nil
-	}
 	columns := sliceutil.Where(Columns(f), func(c frame.Column) bool {
 		return isParameter(c) || slices.Contains(shown, c.Name)
 	})
 	part := frame.Must(frame.New(columns...))
-	return slices.Concat(warnOfScaledWork(part.Notes()), Caveats(part), warnOfBounds(f, columns),
-		warnOfViolations(part))
+	return slices.Concat(warnOfScaledWork(part), Caveats(part), warnOfBounds(f, columns), warnOfViolations(part))
 }
 
 func isParameter(c frame.Column) bool { return c.Role().Kind == frame.RoleParameter }
 
-// warnOfScaledWork returns a caveat if the notes are those of several leases with the default work of version 0.10.0 or
-// earlier. A longer lease then seems safer than it is.
-func warnOfScaledWork(notes []frame.Note) []Caveat {
-	if len(sliceutil.Distinct(OfKind(notes, ScaledWork))) < 2 {
+// warnOfScaledWork returns a caveat if the frame has several leases with the default work of version 0.10.0 or earlier.
+// A longer lease then seems safer than it is.
+func warnOfScaledWork(f frame.Frame) []Caveat {
+	if len(FindNotes(f, ScaledWork)) < 2 {
 		return nil
 	}
 	return []Caveat{{Kind: ScaledWork,
@@ -44,7 +40,7 @@ func warnOfScaledWork(notes []frame.Note) []Caveat {
 // by being wrong. Algorithms promise different rules, so rows share a clause only if their algorithms broke the same
 // first rule with the same protection.
 func warnOfViolations(f frame.Frame) []Caveat {
-	if !notesViolation(f.Notes()) {
+	if FindNotes(f, Violated) == nil {
 		return nil
 	}
 	algorithm, err := f.Column("algorithm")
@@ -122,7 +118,7 @@ func describeViolations(f frame.Frame) string {
 
 // warnOfBounds returns a caveat about the columns whose true values may lie outside their intervals, for each reason.
 func warnOfBounds(f frame.Frame, columns []frame.Column) []Caveat {
-	if OfKind(f.Notes(), Low, High) == nil {
+	if FindNotes(f, Low, High) == nil {
 		return nil
 	}
 	var reasons []string

@@ -43,7 +43,7 @@ func DescribeWarmUps(all []time.Duration) string {
 
 // WarmUpClause is like [DescribeWarmUps] for a frame. It names the rows that had a warm-up, unless all had one.
 func WarmUpClause(f frame.Frame) string {
-	if OfKind(f.Notes(), WarmUp) == nil {
+	if FindNotes(f, WarmUp) == nil {
 		return ""
 	}
 	byRow := WarmUpsByRow(f)

@@ -83,7 +83,7 @@ func At(f frame.Frame, c frame.Column, row int) (Cell, bool) {
 // CopyCells gives the estimate name the cells of source, of which it is a multiple in each row. Its limits stay.
 func CopyCells(f frame.Frame, name, source string) frame.Frame {
 	from, err := f.Column(source)
-	if err != nil || evidence.OfKind(frame.Must(frame.New(from)).Notes(), evidence.Recorded) == nil {
+	if err != nil || evidence.FindNotes(frame.Must(frame.New(from)), evidence.Recorded) == nil {
 		return f
 	}
 	return f.WithNotes(func(row int) []frame.Note {
