@@ -93,7 +93,7 @@ func (f Frame) checkStrings() error {
 
 func isText(s string) bool { return utf8.ValidString(s) && strings.IndexByte(s, 0) < 0 }
 
-// writeCSV writes names and rows. Errors stay in the writer.
+// writeCSV writes names and rows. It stops at the first error, which stays in the writer.
 func (f Frame) writeCSV(b *bufio.Writer, comma byte) {
 	if len(f.cols) == 0 {
 		return
@@ -115,7 +115,9 @@ func (f Frame) writeCSV(b *bufio.Writer, comma byte) {
 			line = f.appendField(line, &f.cols[j], i, comma)
 		}
 		line = append(line, '\n')
-		b.Write(line)
+		if _, err := b.Write(line); err != nil {
+			return
+		}
 	}
 }
 

@@ -253,14 +253,29 @@ func (b *bundle) addPNG(image []byte, scale int) error {
 
 // addCSV adds the cells of a table for programs to read, unless they are many.
 func (b *bundle) addCSV(t tabler) error {
-	var text strings.Builder
-	if err := t.WriteTypedCSV(&text); err != nil {
+	var text shortCSV
+	err := t.WriteTypedCSV(&text)
+	if errors.Is(err, errLongCSV) {
+		return nil
+	}
+	if err != nil {
 		return err
 	}
-	if text.Len() <= mostCSV {
-		b.meta = map[string]any{"fence": map[string]any{"csv": text.String()}}
-	}
+	b.meta = map[string]any{"fence": map[string]any{"csv": string(text)}}
 	return nil
+}
+
+// shortCSV is a writer that fails beyond mostCSV bytes, so that a large table is not written in full for nothing.
+type shortCSV []byte
+
+var errLongCSV = errors.New("table too large for an output's metadata")
+
+func (s *shortCSV) Write(p []byte) (int, error) {
+	if len(*s)+len(p) > mostCSV {
+		return 0, errLongCSV
+	}
+	*s = append(*s, p...)
+	return len(p), nil
 }
 
 // pngSize reads the size of a PNG out of its first chunk, in pixels.
