@@ -115,6 +115,7 @@ var invisibleEffects = map[string][]string{
 	// These serve only its own output. A chain has no names of package log, and only importers of nb print with it.
 	"fencekit/nb": {"gob.Register", "log.SetFlags", "endWith", "os.Getppid"},
 	// These apply only to values of the package that sets them.
+	"fencekit/frame":        {"cellhooks.PrivateValues =", "append"},
 	"fencekit/trace":        {"display.Lanes ="},
 	"plots":                 {"slider.ForPaper ="},
 	"plots/internal/canvas": {"draw.RegisterFormat"},
