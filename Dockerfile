@@ -5,7 +5,7 @@
 # Then open the address with the token that the log prints.
 # docs/reference/installing.md has the rest. Where the network needs a Go
 # proxy of its own, give it as a build argument: --build-arg GOPROXY=...
-FROM golang:1.26-trixie
+FROM golang:1.27-trixie
 
 # Debian's JupyterLab 4, and nbconvert, which runs notebooks without a page. Debian's package also asks for the sources and
 # tools from which Lab's pages were built, and for those of all their libraries: a gigabyte that no page loads. The files

@@ -12,7 +12,7 @@ cd "$(dirname "$0")/.."
 most=3000000000 # bytes of the image, unpacked
 port=${PORT:-8888}
 image=fence-container-test
-base=golang:1.26-trixie
+base=golang:1.27-trixie
 work=$(mktemp -d)
 shots=${FENCE_SCREENSHOTS:-out/screenshots}
 [[ $shots == /* ]] || shots=$PWD/$shots

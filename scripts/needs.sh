@@ -26,6 +26,7 @@ has() {
     jupyter-clients) [[ -x $clients/bin/papermill && -x $clients/bin/sshd ]] ;;
     voila) [[ -x $voila/bin/voila ]] ;;
     postgres) compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || command -v postgres >/dev/null ;;
+    node) node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' 2>/dev/null ;;
     poppler) command -v pdffonts >/dev/null ;;
     qemu) command -v qemu-aarch64 >/dev/null ;;
     firefox) command -v firefox-esr >/dev/null ;;
@@ -38,8 +39,6 @@ has() {
 packages_of() {
   case $1 in
     make) echo make ;;
-    node) echo nodejs ;;
-    npm) echo nodejs npm ;;
     gcc) echo gcc libc6-dev ;;
     buildah | mmdebstrap | help2man | zip | spin | redis-server | flake8 | mypy) echo "$1" ;;
     etcd) echo etcd-server ;;
@@ -49,7 +48,7 @@ packages_of() {
     ns3) echo libns3-dev g++ ;;
     dpkg-deb) echo dpkg ;;
     jupyter) echo jupyter-notebook jupyter-nbconvert python3-nbclient ;;
-    jupyterlab | jupyter-clients | voila) ;;
+    node | npm | jupyterlab | jupyter-clients | voila) ;;
     simpy) echo python3-simpy3 ;;
     matplotlib) echo python3-matplotlib ;;
     pandas) echo python3-pandas python3-scipy python3-jinja2 python3-tabulate ;;
@@ -71,6 +70,7 @@ for tool in "$@"; do
   has "$tool" || { missing+=" $tool"; packages+=${debian:+ $debian}; }
 done
 [[ -n $missing ]] || { echo "needs: $* found"; exit 0; }
+[[ ! "$missing " =~ \ (node|npm)\  ]] || fail "install Node.js 26 or later, with npm; Debian's is too old"
 [[ -n $install ]] ||
   fail "missing:$missing" "make install-tools TOOLS=\"${missing# }\" gets that${packages:+ (Debian:$packages)}"
 

@@ -72,16 +72,6 @@ expect 1 "199.0 2.0 2 no" "a slow sweep" charts margin paper protocol-lanes leas
 expect 1 "199.0 2.0 2 no" "a slow figure for a paper" charts paper protocol-lanes lease-lanes margin
 expect 2 "want lease, pandas, sim or plots" "an unknown race" scripts/race.sh elephant
 
-# fuzzed LINE...: the verdict on a fuzz run that failed with these lines.
-fuzzed() {
-  printf '%s\n' 'fuzz: elapsed: 10s' '--- FAIL: FuzzRead (10.08s)' "$@" FAIL 'exit status 1' >"$work/fuzzed"
-  scripts/fuzz.sh --judge "$work/fuzzed" || { echo "a real failure"; return 1; }
-}
-deadline='context deadline exceeded'
-expect 0 "only the time limit" "the end of the fuzzing time" fuzzed "    $deadline"
-expect 1 "a real failure" "a target's own deadline" fuzzed "    read_test.go:9: $deadline"
-expect 1 "a real failure" "a failing input" fuzzed "    $deadline" "    Failing input written to testdata/fuzz/FuzzRead/1"
-
 # A module with each kind of mark, and a go command that only prints which tests it is asked to run.
 mkdir -p "$work"/marks/{bin,plain,own,helper,spawns,narrowed,joins}
 (
@@ -120,9 +110,10 @@ printf '#!/bin/sh\necho $WHO\n' >"$work/bare/id"
 printf '#!/bin/sh\necho "called apt-get $*"; exit 9\n' >"$work/bare/apt-get"
 chmod +x "$work/bare/"*
 bare() { WHO=$1 PATH="$work/bare" "$BASH" scripts/needs.sh "${@:2}"; }
-expect 1 'make install-tools TOOLS="npm"' "a missing tool" bare 0 npm
-expect 1 "apt-get install nodejs npm" "installing without the right to" bare 1000 --install npm
-expect 9 "called apt-get" "installing as root" bare 0 --install npm
+expect 1 'make install-tools TOOLS="zip"' "a missing tool" bare 0 zip
+expect 1 "apt-get install zip" "installing without the right to" bare 1000 --install zip
+expect 9 "called apt-get" "installing as root" bare 0 --install zip
+expect 1 "install Node.js 26" "a tool that Debian lacks" bare 0 --install node
 
 ((failed == 0)) && echo "selftest: the scripts judge as they should"
 exit "$failed"

@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [test, test-newer, lint]
+        target: [test, lint]
     steps:
       - uses: actions/checkout@v7
         with:

@@ -110,7 +110,7 @@ func FuzzReadJSON(f *testing.F) {
 		"\ufeff{}", "{\"a\":\"\x00\"}", `{"a":"\u0000\ud800\n"}`, `{"a":-0}`, `{"a":1e999}`, `{"a":"1s"}`,
 		"{\"a\":\"\xff\"}",
 		`{"a":true}{"a":false}`, `[{"a":1}`, `{"":1}`, `{"a":18446744073709551615}`, "\xff\xfe{\x00", `[{"a":0.1},]`,
-		`{"a":1,}`} {
+		`{"a":1,}`, `{"a":"\un0`} {
 		f.Add(s)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

@@ -32,7 +32,7 @@ func Encode(v any, indent string) ([]byte, error) {
 	return escapeReplacement(bytes.TrimSuffix(b.Bytes(), []byte("\n"))), err
 }
 
-// escapeReplacement escapes U+FFFD, which replaces invalid UTF-8. Go 1.26 escapes it then, and Go 1.27 does not.
+// escapeReplacement escapes U+FFFD, which replaces invalid UTF-8. Stored files have it in that form.
 func escapeReplacement(text []byte) []byte {
 	if !bytes.Contains(text, []byte("\ufffd")) {
 		return text

@@ -60,7 +60,7 @@ func TestANewPackageInvalidatesACachedResult(t *testing.T) {
 		}
 		os.Chtimes(name, time.Time{}, time.Now().Add(-time.Hour)) // the cache distrusts fresh files
 	}
-	write("go.mod", "module m\ngo 1.26\n")
+	write("go.mod", "module m\ngo 1.27\n")
 	write("a/files.go", string(source))
 	write("a/a_test.go", `package testenv; import "testing"; func TestA(t *testing.T) { Go() }`)
 	write("b/b.go", "package b")

@@ -130,7 +130,7 @@ func TestAnEditedPackagesConstantsAreCurrent(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	write("go.mod", "module lib\ngo 1.26\n")
+	write("go.mod", "module lib\ngo 1.27\n")
 	s := startSession(t)
 	s.run(cellCase{code: "!*go work use " + dir})
 	for _, k := range []string{"111", "222"} {

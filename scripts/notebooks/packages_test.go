@@ -22,7 +22,7 @@ func (s *session) writePackage(folder, code string) {
 	isNewModule := err != nil && !strings.Contains(folder, "/")
 	s.write(folder+"/code.go", "package "+path.Base(folder)+";"+code)
 	if isNewModule {
-		s.write(folder+"/go.mod", "module "+folder+"\ngo 1.26\n")
+		s.write(folder+"/go.mod", "module "+folder+"\ngo 1.27\n")
 		s.run(cellCase{code: "!*go work use ./" + folder})
 	}
 }

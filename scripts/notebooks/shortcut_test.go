@@ -3,19 +3,14 @@
 package notebooks
 
 import (
-	"cmp"
-	"encoding/json"
 	"fmt"
-	"go/version"
 	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
-	"testing/fstest"
 	"time"
 )
 
@@ -78,8 +73,8 @@ func TestRandomEditsEqualAPlainBuild(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	write("go.mod", "module lib\ngo 1.26\n")
-	write("go.work", fmt.Sprintf("go 1.26.0\nuse .\nuse %q\n", root))
+	write("go.mod", "module lib\ngo 1.27\n")
+	write("go.work", fmt.Sprintf("go 1.27.0\nuse .\nuse %q\n", root))
 	s := startSession(t)
 	folder := s.kernelFolder()
 	s.run(cellCase{code: "!*go work use " + dir})
@@ -118,9 +113,8 @@ func TestRandomEditsEqualAPlainBuild(t *testing.T) {
 	}
 }
 
-// startWithToolchain starts a kernel that has been built with a release of Go, which the go command downloads. That
-// release is the toolchain for the rest of the test.
-func startWithToolchain(t *testing.T, toolchain string) *session {
+// startInstalled starts the kernel that an installed Fence builds outside the checkout.
+func startInstalled(t *testing.T) *session {
 	dir := t.TempDir()
 	fence := filepath.Join(dir, "fence")
 	if said, err := exec.Command("go", "build", "-o", fence, checkout+"/cmd/fence").CombinedOutput(); err != nil {
@@ -130,7 +124,6 @@ func startWithToolchain(t *testing.T, toolchain string) *session {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Setenv("GOTOOLCHAIN", toolchain)
 	t.Setenv("GOCACHE", strings.TrimSpace(string(goCache)))
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	setup := exec.Command(fence, "lab", "--setup-only")
@@ -143,63 +136,16 @@ func startWithToolchain(t *testing.T, toolchain string) *session {
 	return startKernel(t, home, "fence")
 }
 
-// newerGo returns the release of Go that is tested beside the one in go.mod.
-func newerGo(t *testing.T) string {
-	name, err := os.ReadFile(checkout + "/scripts/newer-go.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	return strings.TrimSpace(string(name))
-}
-
-func TestLongTheShortcutWorksWithTheNewerGo(t *testing.T) {
-	newer := newerGo(t)
-	s := startWithToolchain(t, newer)
-	s.run(cellCase{code: "runtime.Version()", shows: newer})
-	s.takesTheShortcut()
-	unit := exec.Command("go", "test", "-vet=off", "-count=1", checkout+"/cmd/fence-kernel/internal/shortcut")
-	unit.Env = append(os.Environ(), "FENCE_SLOW=1")
-	if said, err := unit.CombinedOutput(); err != nil {
-		t.Errorf("with %s: %v\n%s", newer, err, said)
-	}
-}
-
-// The checkout's kernel is given the newer Go, which matters unless it is only a minor revision.
-func TestLongAnUpgradeOfGoIsExplained(t *testing.T) {
-	var spec map[string]any
-	text, err := os.ReadFile(checkoutKernel + "/kernels/fence/kernel.json")
-	if err := cmp.Or(err, json.Unmarshal(text, &spec)); err != nil {
-		t.Fatal(err)
-	}
-	newer := newerGo(t)
-	env := exec.Command("go", "env", "GOROOT")
-	env.Env = append(os.Environ(), "GOTOOLCHAIN="+newer)
-	root, err := env.Output()
-	argv := spec["argv"].([]any)
-	argv[slices.Index(argv, "-go")+1] = filepath.Join(strings.TrimSpace(string(root)), "bin")
-	text, _ = json.Marshal(spec) // it has been decoded from JSON
-	home := t.TempDir()
-	if err := cmp.Or(err, os.CopyFS(home, fstest.MapFS{"kernels/fence/kernel.json": {Data: text}})); err != nil {
-		t.Fatal(err)
-	}
-	want := cellCase{code: "1 + 1", fails: true, shows: "Go is now " + newer + "; run fence lab again"}
-	if version.Lang(newer) == version.Lang(runtime.Version()) {
-		want = cellCase{code: "1 + 1", shows: "2"}
-	}
-	startKernel(t, home, "fence").run(want)
-}
-
-// Go 1.27 has generic methods.
-func TestLongAGenericMethodBesideAStatement(t *testing.T) {
-	s := startWithToolchain(t, newerGo(t))
+func TestAGenericMethodBesideAStatement(t *testing.T) {
+	s := startSession(t)
 	folder := s.kernelFolder()
 	s.run([]cellCase{
 		{code: "type box struct{ n int }\nfunc (b box) Map[T any](f func(int) T) T { return f(b.n) }\n" +
-			"box{7}.Map(strconv.Itoa) + runtime.Version()", shows: "7" + newerGo(t)},
+			"box{7}.Map(strconv.Itoa)", shows: "7"},
 		{code: "b := box{8}"},
 		{code: "b.Map(func(n int) float64 { return float64(n) / 16 })", shows: "0.5"},
 	}...)
 	if way := wayOf(folder); way != "replayed" {
-		t.Errorf("with Go 1.27, a cell is built by %q", way)
+		t.Errorf("the cell is built by %q", way)
 	}
 }

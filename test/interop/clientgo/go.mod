@@ -1,9 +1,10 @@
 module fence-interop-clientgo
 
-go 1.26.0
+go 1.27.0
 
+// client-go stays at the last release that the preset models.
 require (
-	github.com/go-logr/logr v1.4.3
+	github.com/go-logr/logr v1.4.4
 	k8s.io/apimachinery v0.37.4
 	k8s.io/client-go v0.37.4
 	k8s.io/klog/v2 v2.140.0

@@ -43,9 +43,9 @@ func newWorkspace(t *testing.T) workspace {
 		Recorder: self, Stopped: func() bool { return false },
 		Command: func(args ...string) *exec.Cmd { return testenv.Go(args...) }}}
 	t.Chdir(top)
-	w.write("cell/go.work", "go 1.26\nuse .\nuse ../lib\n")
-	w.write("cell/go.mod", "module cell\ngo 1.26\nrequire other v0.0.0\nreplace other => ../other\n")
-	w.write("lib/go.mod", "module lib\ngo 1.26\n")
+	w.write("cell/go.work", "go 1.27\nuse .\nuse ../lib\n")
+	w.write("cell/go.mod", "module cell\ngo 1.27\nrequire other v0.0.0\nreplace other => ../other\n")
+	w.write("lib/go.mod", "module lib\ngo 1.27\n")
 	w.write("lib/lib.go", `package lib; import ("embed"; "lib/internal/deep")
 		//go:embed texts/*.txt
 		var texts embed.FS
@@ -58,7 +58,7 @@ func newWorkspace(t *testing.T) workspace {
 	w.write("lib/tagged.go", "//go:build tagged\npackage lib; func init() { Extra += 100 }")
 	w.write("lib/texts/0.txt", "0")
 	w.write("lib/internal/deep/deep.go", `package deep; const Text = "0"`)
-	w.write("other/go.mod", "module other\ngo 1.26\n")
+	w.write("other/go.mod", "module other\ngo 1.27\n")
 	w.write("other/other.go", loopPackage)
 	t.Chdir("cell")
 	t.Setenv("GOWORK", "")
@@ -159,7 +159,7 @@ func TestAnyDoubtLeadsToGoBuild(t *testing.T) {
 	for name, change := range map[string]func(){
 		"environment": func() { t.Setenv("FENCE_TEST", "1") },
 		"flags":       func() { w.Flags = []string{"-tags=tagged"} },
-		"workspace":   func() { w.write("go.work", "go 1.26\nuse ../lib\nuse .\n") },
+		"workspace":   func() { w.write("go.work", "go 1.27\nuse ../lib\nuse .\n") },
 		"replacement": func() { w.write("../other/go.mod", "module other\ngo 1.25\n") },
 	} {
 		change()
@@ -263,7 +263,7 @@ func TestTheInputsIncludeThoseOfGoList(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := newWorkspace(t)
-	w.write("go.work", fmt.Sprintf("go 1.26.0\nuse .\nuse %q\n", root))
+	w.write("go.work", fmt.Sprintf("go 1.27.0\nuse .\nuse %q\n", root))
 	const template = `{{if and .Module .Module.Main}}{{.ImportPath}}
 {{range .GoFiles}}{{$.Dir}}/{{.}}
 {{end}}{{range .EmbedFiles}}{{$.Dir}}/{{.}}
