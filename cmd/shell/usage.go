@@ -98,23 +98,36 @@ func flagError(cmd *cobra.Command, err error) error {
 	if missing, ok := errors.AsType[*pflag.ValueRequiredError](err); ok {
 		return missingValue(cmd, missing.GetFlag())
 	}
-	var invalid *pflag.InvalidValueError
-	var number *strconv.NumError
-	if !errors.As(err, &invalid) || !errors.As(err, &number) {
-		return unknownFlag(cmd, err)
+	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
+		f, text := invalid.GetFlag(), invalid.GetValue()
+		if problem := explainValue(f.Value.Type(), text); problem != "" {
+			return fmt.Errorf("%s = %q: %s", f.Name, text, problem)
+		}
 	}
-	problem := "must be a whole number" + usererr.Respell(invalid.GetValue(), strconv.Atoi)
-	switch {
-	case errors.Is(number, strconv.ErrRange):
-		problem = "out of range"
-	case number.Func == "ParseBool":
+	return unknownFlag(cmd, err)
+}
+
+// explainValue says why a text is no value of a flag's type, or returns "" if the type is not a number or a bool. It
+// parses the text again, because package pflag drops the cause.
+func explainValue(flagType, text string) (problem string) {
+	var err error
+	switch flagType {
+	case "bool":
 		problem = "must be true or false"
-	case number.Func == "ParseFloat":
-		problem = "must be a number" + usererr.Respell(invalid.GetValue(), usererr.ParseFloat)
-	case number.Func == "ParseUint":
+	case "int", "int64":
+		_, err = strconv.ParseInt(text, 0, 64)
+		problem = "must be a whole number" + usererr.Respell(text, strconv.Atoi)
+	case "uint64":
+		_, err = strconv.ParseUint(text, 0, 64)
 		problem = "must be a whole number, 0 or more"
+	case "float64":
+		_, err = strconv.ParseFloat(text, 64)
+		problem = "must be a number" + usererr.Respell(text, usererr.ParseFloat)
 	}
-	return fmt.Errorf("%s = %q: %s", invalid.GetFlag().Name, invalid.GetValue(), problem)
+	if errors.Is(err, strconv.ErrRange) {
+		return "out of range"
+	}
+	return problem
 }
 
 // Examples returns the command lines in a command's help, without the comments that follow them.
