@@ -37,7 +37,7 @@ func TestAnExpressionEqualsItsValue(t *testing.T) {
 		"margin=lease/k k=2":                        "margin=1.5s",
 		"pause=uniform(lease,2*lease) lease=2s":     "pause=uniform(2s,4s) lease=2s",
 		"margin=max-offset-50ms max-offset=lease/k": "margin=950ms",
-		"writes=k-1": "writes=2",
+		"writes=k-1":                                "writes=2",
 	} {
 		wantSameCounts(t, words, sweepOf(m, words), sweepOf(Model{}, same))
 	}

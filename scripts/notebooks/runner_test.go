@@ -216,7 +216,7 @@ func TestLongRandomChainsRunBothWays(t *testing.T) {
 // The test edits a copy of the sources, which the kernel of an installed Fence has in its cache folder.
 func TestLongTheRunnerFollowsAnEdit(t *testing.T) {
 	const cell = "fmt.Print(trace.Program, lease.Default().Clients)"
-	s := startInstalled(t)
+	s := startOutsideCheckout(t)
 	folder := s.kernelFolder()
 	s.run(cellCase{code: cell, shows: "fence "})
 	if way := wayOf(folder); way != byRunner {

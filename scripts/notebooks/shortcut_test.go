@@ -8,7 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -113,8 +112,8 @@ func TestRandomEditsEqualAPlainBuild(t *testing.T) {
 	}
 }
 
-// startInstalled starts the kernel that an installed Fence builds outside the checkout.
-func startInstalled(t *testing.T) *session {
+// startOutsideCheckout starts the kernel that an installed Fence builds outside the checkout.
+func startOutsideCheckout(t *testing.T) *session {
 	dir := t.TempDir()
 	fence := filepath.Join(dir, "fence")
 	if said, err := exec.Command("go", "build", "-o", fence, checkout+"/cmd/fence").CombinedOutput(); err != nil {
