@@ -148,7 +148,8 @@ var quietLibraries = strings.Fields(`
 	go.yaml.in/yaml/v3 golang.org/x/image/tiff golang.org/x/sys/cpu gonum.org/v1/gonum/mat gonum.org/v1/plot
 	gonum.org/v1/plot/vg/vgeps gonum.org/v1/plot/vg/vgimg gonum.org/v1/plot/vg/vgpdf gonum.org/v1/plot/vg/vgsvg
 	gonum.org/v1/plot/vg/vgtex google.golang.org/protobuf/internal/filedesc google.golang.org/protobuf/proto
-	k8s.io/klog/v2 k8s.io/klog/v2/internal/clock github.com/klauspost/compress/flate`)
+	k8s.io/klog/v2 k8s.io/klog/v2/internal/clock github.com/klauspost/compress/flate
+	github.com/klauspost/compress/internal/cpuinfo`)
 
 // audit.Of judges only the families that a program has, and the runner has all.
 func TestCallersOfAuditImportAllFamilies(t *testing.T) {
