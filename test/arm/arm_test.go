@@ -36,7 +36,8 @@ var commands = []command{
 	{"histogram", allFormats, "trials --theme dark"},
 	{"cdf", allFormats, "trials --counter both_held_ms --ecdf --width double"},
 	{"rare", allFormats, "grid --sampling rare --vary lease=3s,5s,10s --work 1s --pause exp(500ms) --trials 2048"},
-	{"locks", allFormats, "costs locks --algorithms etcd --set lease=15s --set lease=60s --set crash-every=exp(1m)"},
+	{"locks", allFormats, "costs locks --algorithms etcd --set lease=15s --set lease=60s --set crash-every=exp(1m) " +
+		"--set lead=10m"},
 	{"mutex", allFormats, "costs mutex -n 2,4,8,16 --runs 5"},
 	{"clocksync", allFormats, "costs clocksync -n 2,4 --runs 5"},
 	{"termination", allFormats, "costs termination -n 3,5,7 --runs 5 --theme screen"},
