@@ -33,12 +33,6 @@ func (c Column) Numbers() (Column, error) {
 	if !isText || !t.mayHave(isNumber) {
 		return c, nil
 	}
-	if _, hasWords := t.find(func(word string) bool { return !isNumber(word) && !table.IsGap(word) }); hasWords {
-		if word := t.strayAmong(isNumber); word != "" {
-			return c, &StrayError{c.Name, quoted(word) + " is not a number"}
-		}
-		return c, nil
-	}
 	of, first := numbered(t.numbers(), nil)
 	amounts := make([]amount, len(first))
 	var numbers []int32
@@ -47,6 +41,11 @@ func (c Column) Numbers() (Column, error) {
 		var ok bool
 		if amounts[k], ok = parseAmount(t.text(row)); ok {
 			numbers = append(numbers, int32(k))
+		} else if !table.IsGap(t.text(row)) {
+			if word := t.strayAmong(isNumber); word != "" {
+				return c, &StrayError{c.Name, quoted(word) + " is not a number"}
+			}
+			return c, nil
 		}
 		if ok && areMetres {
 			amounts[k] = amount{value: amounts[k].duration.Minutes(), unit: "m"}
