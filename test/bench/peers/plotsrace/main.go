@@ -27,6 +27,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/test/bench/lanelogs"
+	"fence/test/bench/peers/internal/cputime"
 )
 
 func main() {
@@ -151,9 +152,7 @@ func timed(draw func() ([]byte, error), turns int) (time.Duration, []byte, error
 		if err != nil {
 			return 0, nil, err
 		}
-		began := spent()
-		picture, err = draw()
-		times[i] = spent() - began
+		times[i] = cputime.Measure(func() { picture, err = draw() })
 	}
 	slices.Sort(times)
 	return (times[(turns-1)/2] + times[turns/2]) / 2, picture, err

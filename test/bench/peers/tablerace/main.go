@@ -1,5 +1,3 @@
-//go:build unix
-
 // Tablerace times the steps of a study.Table, as pandas_table.py does in pandas.
 //
 //	tablerace data DIR ROWS     writes the files that both read
@@ -18,12 +16,12 @@ import (
 	"runtime"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
 	"fence/fencekit/study"
+	"fence/test/bench/peers/internal/cputime"
 )
 
 func main() {
@@ -148,16 +146,8 @@ func leastTime(run func()) time.Duration {
 	least, total := time.Duration(math.MaxInt64), time.Duration(0)
 	for turn := 0; turn < mostTurns && total < enough; turn++ {
 		runtime.GC()
-		start := processorTime()
-		run()
-		took := processorTime() - start
+		took := cputime.Measure(run)
 		least, total = min(least, took), total+took
 	}
 	return least
-}
-
-func processorTime() time.Duration {
-	var usage syscall.Rusage
-	nb.Check(syscall.Getrusage(syscall.RUSAGE_SELF, &usage))
-	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
