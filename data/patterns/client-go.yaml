@@ -10,6 +10,7 @@ asks:
   - attempting to acquire leader lease {lock}
 acquires:
   - successfully acquired lease {lock}
+  - successfully recovered lease {lock} # with the option Recovery of v0.38, a leader can resume after a loss
 leads:
   - successfully renewed lease {lock}
 loses:

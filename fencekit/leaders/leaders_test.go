@@ -125,6 +125,14 @@ func TestWordingsAndTimes(t *testing.T) {
 	}{
 		"v0.35": {files{"b": b, "a": `I0302 10:00:00.000000 1 l.go:1] "Successfully acquired lease" lock="n/l"` + "\n" +
 			`I0302 10:20:35.000000 1 l.go:1] "Failed to renew lease" lock="n/l" err="context deadline exceeded"`}, frozen},
+		"v0.38, a pause after a recovery": {files{"b": "I0302 10:00:03.000000" + asks + b,
+			"a": `I0302 10:00:00.000000 1 l.go:1] "Successfully acquired lease" lock="n/l"
+I0302 10:01:12.000000 1 l.go:1] "Failed to renew lease" lock="n/l" err="context deadline exceeded"
+I0302 10:01:12.000100 1 l.go:1] "Attempting to recover leader lease..." lock="n/l"
+I0302 10:01:14.000000 1 l.go:1] "Successfully recovered lease" lock="n/l"
+I0302 10:20:35.000000 1 l.go:1] "Lease lock changed holder" lock="n/l" holder="b"
+I0302 10:20:35.000100 1 l.go:1] "Failed to renew lease" lock="n/l" err="lease changed hands or was deleted"
+I0302 10:20:35.020000 1 l.go:1] "Giving up on recovering leader lease" lock="n/l"`}, frozen},
 		"zap": {files{"b": b, "a": "2026-03-02T10:00:00.000Z\tINFO\tSuccessfully acquired lease\t{\"lock\": \"n/l\"}\n" +
 			`{"level":"info","ts":"2026-03-02T11:20:35+01:00","msg":"Failed to renew lease","lock":"n/l"}`}, frozen},
 		"new year": {files{"a": "I0601 10:00:00.000000" + acquires + "I0101 00:00:08.000000" + loses,
