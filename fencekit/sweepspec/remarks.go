@@ -40,9 +40,6 @@ func explainIdle(a fencekit.Parameter, experiments []fencekit.Experiment, sets [
 		if by == "" || slices.Contains(sets, by) {
 			return explainUnchecked(a, experiments)
 		}
-		if lease.SwitchesFaults(by) && a.Name == "clock" { // it describes the client, and asks for no fault
-			return ""
-		}
 		reasons, deciding = append(reasons, why), append(deciding, by)
 	}
 	if len(sliceutil.Distinct(reasons)) == 1 {

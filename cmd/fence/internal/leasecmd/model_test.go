@@ -292,7 +292,7 @@ func TestParametersThatDecideNothingAreNamed(t *testing.T) {
 		"grid --vary sources=none,pauses --vary pause=1s,2s":        "",
 		"compare --step 2s --pause 5s --clock monotonic": "step has no effect: clock = monotonic, " +
 			"which ignores clock steps",
-		"compare --pause 5s --clock monotonic":                      "",
+		"compare --pause 5s --clock monotonic":                      "clock has no effect: sources = pauses does not include steps",
 		"sources --drift 500":                                       "", // which the command turns on
 		"failover --failover-every 17s":                             "",
 		"drift --step 2s":                                           "",
