@@ -104,6 +104,9 @@ func TestFormsAgree(t *testing.T) {
 	fence := build(t)
 	law(func(q question, _ *rand.Rand) (all []violation) {
 		q = q.repeated(0.25).accepted()
+		if q.autoGivesUp() { // the command would refuse it, and propose this
+			q = q.with("warm-up", "0s")
+		}
 		in := func(form string) string { return fence.output(append(q.arguments(), form)...) }
 		values, brief, full := valuesOf(in("-fcsv")), in("--brief"), in("--all")
 		for form, text := range map[string]string{"--brief": brief, "--all": full} {
