@@ -47,7 +47,7 @@ const noLeaseToken = "client-go provides no fencing token. Do not use the field 
 func clientGo(format string, write func(time.Duration) string, destination string) *system {
 	return &system{
 		behavior: Behavior{
-			version:  "client-go 0.34 to 0.37",
+			version:  "client-go 0.34 to 0.38 without its option Recovery",
 			Requests: Requests{TimeoutOf: "deadline", TimeoutDivisor: 2}, // resourcelock.NewFromKubeconfig
 			Loss:     Loss{Patience: wholeLease},
 			client:   "client-go 0.34",
