@@ -4,10 +4,13 @@ import (
 	"math"
 	"slices"
 	"testing"
+	"time"
 
+	"fence/fencekit/audit"
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/protocol"
+	"fence/fencekit/trace"
 	"fence/internal/testenv"
 )
 
@@ -120,6 +123,56 @@ func TestTheFirstLeaderMattersIfClientsDifferAndSeldomCrash(t *testing.T) {
 		notes := frame.Must(table.Column("lost_per_hour")).Notes(0)
 		if got := evidence.OfKind(notes, evidence.Warning) != nil; got != want {
 			t.Errorf("%s: caveat = %v, want %v", knobs, got, want)
+		}
+	}
+}
+
+func TestMessagesCoverOnlyTheMeasuredTime(t *testing.T) {
+	for warmUp, from := range map[string]time.Duration{"0s": 6 * time.Second, "5m": 5 * time.Minute} {
+		knobs := "lead=2m lease=6s renew=2s warm-up=" + warmUp
+		log := run(t, "plain", 3, 1, knobs+" log=messages")
+		var want float64
+		for _, e := range log.Events {
+			if e.Kind == trace.KindSend && e.First("msg") != "" && e.At >= from && e.At < from+2*time.Minute {
+				want++
+			}
+		}
+		got := frame.Must(frame.Col[float64](costsOf(t, &Family, "plain", 3, 1, knobs), "messages"))[0]
+		if logged := loggedMessages(log); got != want || logged != want || want == 0 {
+			t.Errorf("%s: the table has %v messages and the log %v, want %v, above 0", knobs, got, logged, want)
+		}
+	}
+}
+
+// With lead=10m, the judged time begins 30 s before the measured time, and ends 30 s after it.
+func TestAnAddedWarmUpAddsNoViolatedRuns(t *testing.T) {
+	for _, c := range []struct {
+		warmUp, pausedAt string
+		want             float64
+	}{
+		{"0s", "5s", 100}, {"0s", "10m40s", 100},
+		{"1h", "5s", 0}, {"1h", "59m", 0}, {"1h", "59m35s", 100}, {"1h", "65m", 100}, {"1h", "70m10s", 100},
+		{"1h", "71m", 0},
+	} {
+		knobs := "lead=10m lease=6s renew=2s warm-up=" + c.warmUp + "|at " + c.pausedAt + " pause leader for 15s"
+		if v := rule(Exclusion).Judge(run(t, "plain", 3, 1, knobs)); v.Outcome != audit.Violated {
+			t.Errorf("%s: the whole run has the verdict %v, want a violation", knobs, v)
+		}
+		table := frame.Must(Family.Costs(t.Context(), protocol.CostOptions{Algorithms: []string{"plain"},
+			Settings: []protocol.Setting{setting(3, 0, knobs)}, Runs: 2, Judged: true}))
+		for _, column := range []string{"violated_pct", "violated_mutual_exclusion_pct"} {
+			if got := frame.Must(frame.Col[float64](table, column))[0]; got != c.want {
+				t.Errorf("%s: %s = %v, want %v", knobs, column, got, c.want)
+			}
+		}
+	}
+}
+
+func TestEveryRuleHasACounterOfViolations(t *testing.T) {
+	report := audited(run(t, "plain", 3, 1, ""))
+	for _, r := range Family.Rules {
+		if _, ok := report.Get(violationCounters[r.Name]); !ok {
+			t.Errorf("the audit has no counter %q for the rule %q", violationCounters[r.Name], r.Name)
 		}
 	}
 }

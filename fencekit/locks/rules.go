@@ -44,6 +44,23 @@ func rule(name string) protocol.Rule {
 	}}
 }
 
+// violationCounters names the audit's counter of the violations of each rule.
+var violationCounters = map[string]string{
+	Exclusion: "both_held", NoUnlocked: "unlocked_applied", NoDestroyed: "work_destroyed",
+	NoOverwritten: "newer_overwritten", NoLostUpdate: "lost_updates", TokensMonotone: "token_regress",
+}
+
+// isOnlyInAddedTime reports whether all violations of a rule fall outside the judged time of a run.
+func isOnlyInAddedTime(l *trace.Log, rule string) bool {
+	name, isBuiltIn := violationCounters[rule]
+	if times := timesOf(l); !isBuiltIn || times.lead == 0 || times.addedWarmUp() == 0 {
+		return false
+	}
+	before, _ := auditedToJudgedStart(l).Get(name)
+	after, _ := auditedToJudgedEnd(l).Get(name)
+	return after == before
+}
+
 // beginsLate reports whether a log has neither a request nor a grant of the author of a write before it.
 func beginsLate(l *trace.Log, write int) bool {
 	by := l.Events[write].First("by")
@@ -129,30 +146,32 @@ func countSinceWarmUp(l *trace.Log, r *audit.Report, name string) int64 {
 
 // These audit a log up to an instant of its measured time.
 var (
-	auditedToStart  = auditedUpTo(func(measured trace.Span) time.Duration { return measured.From })
-	auditedToMiddle = auditedUpTo(middleOf)
-	auditedToEnd    = auditedUpTo(func(measured trace.Span) time.Duration { return measured.To })
+	auditedToStart  = auditedUpTo(func(t leadTimes) time.Duration { return t.measuredTime().From })
+	auditedToMiddle = auditedUpTo(func(t leadTimes) time.Duration { return middleOf(t.measuredTime()) })
+	auditedToEnd    = auditedUpTo(func(t leadTimes) time.Duration { return t.measuredTime().To })
 )
 
-func auditedUpTo(instant func(measured trace.Span) time.Duration) func(*trace.Log) *audit.Report {
+// These audit a log up to an end of its judged time.
+var (
+	auditedToJudgedStart = auditedUpTo(func(t leadTimes) time.Duration { return t.judgedTime().From })
+	auditedToJudgedEnd   = auditedUpTo(func(t leadTimes) time.Duration { return t.judgedTime().To })
+)
+
+func auditedUpTo(instant func(leadTimes) time.Duration) func(*trace.Log) *audit.Report {
 	return trace.Once(func(l *trace.Log) *audit.Report {
-		end := instant(timesOf(l).measuredTime())
+		end := instant(timesOf(l))
 		n := sort.Search(len(l.Events), func(i int) bool { return l.Events[i].At >= end })
 		r, _ := audit.Lease(&trace.Log{Header: l.Header, Events: l.Events[:n]}) // it accepted the whole log
 		return &r
 	})
 }
 
-// sentMessages counts the messages of a run.
-func sentMessages(r *sim.Result) (n float64) {
-	for _, c := range r.Messages {
-		n += float64(c.Sent)
-	}
-	return n
-}
+// sentMessages counts the messages in the measured time of a run.
+func sentMessages(r *sim.Result) float64 { return float64(r.SentInWindow) }
 
 // loggedMessages counts those of a log, which has them only with the knob log=messages.
 func loggedMessages(l *trace.Log) float64 {
-	n := protocol.Count(func(e trace.Event) bool { return e.Kind == trace.KindSend && isTraffic(&e) })(l)
-	return cmp.Or(n, math.NaN())
+	measured := timesOf(l).measuredTime()
+	isCounted := func(e trace.Event) bool { return e.Kind == trace.KindSend && isTraffic(&e) && measured.Contains(e.At) }
+	return cmp.Or(protocol.Count(isCounted)(l), math.NaN())
 }

@@ -39,6 +39,10 @@ func (f *Family) violations(a *Algorithm, l *trace.Log, all bool) (values []floa
 		if all || r.Column != "" || r.Waiting {
 			v = r.judge(l, Ended(l))
 		}
+		isAdded := f.Leadership.IsOnlyInAddedTime
+		if v.Outcome == audit.Violated && isAdded != nil && isAdded(l, r.Name) {
+			v.Outcome = audit.OK
+		}
 		verdicts = append(verdicts, v)
 		values = append(values, violation(v.Outcome == audit.Violated, v.Outcome == audit.OK))
 		if f.answersFor(a, r.Name) {

@@ -1,5 +1,7 @@
 package sim
 
+import "fence/fencekit/trace"
+
 // Count is what became of the messages of one type.
 type Count struct {
 	Type       string
@@ -10,7 +12,11 @@ type Count struct {
 }
 
 // tally counts messages by type, in order of appearance. There are few types, so that they are looked for one by one.
-type tally struct{ counts []Count }
+type tally struct {
+	counts       []Count
+	window       trace.Span
+	sentInWindow int64
+}
 
 func (t *tally) kindOf(name string) int32 {
 	for i := range t.counts {
