@@ -176,3 +176,38 @@ func TestEveryRuleHasACounterOfViolations(t *testing.T) {
 		}
 	}
 }
+
+// A long run without an added warm-up is the oracle: its start is a small part of it.
+func TestShortRunsOfRedlockHaveOldLeadersToo(t *testing.T) {
+	testenv.Slow(t)
+	for _, fault := range []string{"failover-every=pareto(2m,3) failover-takes=15s", "loss=0.1"} {
+		knobs := "servers=5 renew=3s write-every=0s " + fault
+		lost := func(runs int, length string) frame.Limits {
+			return costsOf(t, &Family, "plain", 3, runs, knobs+" "+length).Limits("lost_per_hour", 0)
+		}
+		long := lost(6, "lead=3h warm-up=0s")
+		if got := lost(100, "lead=3m"); got.High < long.Low || got.Low > long.High {
+			t.Errorf("%s: short runs lose %v leases per hour, and long ones %v", fault, got, long)
+		}
+		if biased := lost(100, "lead=3m warm-up=0s"); biased.High >= long.Low {
+			t.Errorf("%s: without a warm-up, got %v, want fewer than %v", fault, biased, long)
+		}
+	}
+}
+
+func TestLeadersOfRedlockThatAgeTooSlowlyGetACaveat(t *testing.T) {
+	testenv.Slow(t)
+	for knobs, want := range map[string]bool{
+		"servers=5 loss=0.005":                     true,
+		"servers=5 loss=0.2":                       false,
+		"servers=5 loss=0.005 crash-every=exp(2m)": false,
+		"servers=5":                                false,
+		"servers=1 loss=0.005":                     false,
+	} {
+		table := costsOf(t, &Family, "plain", 3, 1, "lead=3m renew=3s write-every=0s downtime=10s "+knobs)
+		notes := frame.Must(table.Column("lost_per_hour")).Notes(0)
+		if got := evidence.OfKind(notes, evidence.Warning) != nil; got != want {
+			t.Errorf("%s: caveat = %v, want %v: %v", knobs, got, want, notes)
+		}
+	}
+}

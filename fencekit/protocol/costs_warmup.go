@@ -19,7 +19,12 @@ const (
 	pilotRuns  = 6
 )
 
-// warmUp gives a row with functions or unequal processes its warm-up, unless the user has set one.
+func (m measurement) hasAgingLeaders(row *cost) bool {
+	age := m.family.Leadership.LeadersAge
+	return age != nil && age(row.setting.N, row.setting.Knobs)
+}
+
+// warmUp gives an unusual row its warm-up, unless the user has set one.
 func (m measurement) warmUp(ctx context.Context, row *cost) error {
 	reader := m.family.Leadership
 	if _, isGiven := row.given.Knobs[warmUpKnob]; isGiven || !row.isUnusual || m.step > 0 || reader.LongestTerm == nil {
@@ -42,7 +47,9 @@ func (m measurement) warmUp(ctx context.Context, row *cost) error {
 			continue
 		}
 		slices.Sort(terms)
-		row.isOutlasted = row.isGiven("crash-every") && length < enough && terms[pilotRuns/2] > length/3*2
+		crashes, lastLong := row.isGiven("crash-every"), terms[pilotRuns/2] > length/3*2
+		row.isOutlasted = lastLong && crashes && length < enough
+		row.isTooYoung = lastLong && !crashes && m.hasAgingLeaders(row)
 		if row.isOutlasted && row.hasFunctions() {
 			return pkg.Errorf("%s: its leaders last so long that a run cannot forget its start within %s, the longest "+
 				"possible warm-up; shorten crash-every, or set warm-up if your functions do not depend on the "+
