@@ -3,6 +3,7 @@
 package notebooks
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
@@ -35,25 +36,31 @@ func whyOf(folder string) string {
 type observedKernel struct {
 	*session
 	private       string // the kernel's folder
+	notebooks     string // the folder in which its cells run
 	lister        string // a program that prints the stored values
 	chains, built int    // the numbers of cells that the runner and the compiler have taken
 }
 
-func startObserved(t *testing.T, lister, setting string) *observedKernel {
-	k := &observedKernel{session: startSession(t), lister: lister}
+// startObserved starts a kernel in the subfolder notebooks of root, which it empties first.
+func startObserved(t *testing.T, root, lister, setting string) *observedKernel {
+	k := &observedKernel{session: startSession(t), notebooks: filepath.Join(root, "notebooks"), lister: lister}
 	k.private = k.kernelFolder()
 	data, err := filepath.Abs(checkout + "/data")
+	if err == nil {
+		err = cmp.Or(os.RemoveAll(root), os.MkdirAll(k.notebooks, 0o777), os.Symlink(data, filepath.Join(root, "data")))
+	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	k.run(cellCase{code: fmt.Sprintf("!mkdir notebooks; ln -s %q data\n%%cd notebooks\n%s", data, setting)})
+	k.run(cellCase{code: fmt.Sprintf("%%cd %q\n%s", k.notebooks, setting)})
 	return k
 }
 
 // unrepeatable matches what differs between any two runs: the names of programs, kernels and outputs, and addresses.
 var unrepeatable = regexp.MustCompile(`fence-\w+-\d+|\\"(program|kernel)\\":\\"[^"]*"|0x[0-9a-f]+|"display_id":"[^"]*"`)
 
-// observe runs a cell, and returns its status, its outputs, the stored values and the files of the notebook's folder.
+// observe runs a cell, and returns its status, how it was built, its outputs, the stored values and the files of the
+// notebook's folder.
 func (k *observedKernel) observe(code string) map[string]string {
 	a := k.ask(false, "execute_request", map[string]any{"code": code})
 	switch wayOf(k.private) {
@@ -64,7 +71,7 @@ func (k *observedKernel) observe(code string) map[string]string {
 		k.built++
 	}
 	// The order of different streams is not defined, and neither is where a stream is cut into messages.
-	seen := map[string]string{"status": fmt.Sprint(a.Content["status"])}
+	seen := map[string]string{"status": fmt.Sprint(a.Content["status"]), "way": wayOf(k.private)}
 	for _, m := range a.Published {
 		content, _ := json.Marshal(m.Content) // it has been decoded from JSON
 		switch {
@@ -76,13 +83,13 @@ func (k *observedKernel) observe(code string) map[string]string {
 		}
 	}
 	for key, text := range seen {
-		seen[key] = unrepeatable.ReplaceAllString(strings.ReplaceAll(text, k.dir, ""), "")
+		seen[key] = unrepeatable.ReplaceAllString(text, "")
 	}
 	stored, err := exec.Command(k.lister, filepath.Join(k.private, "result")).Output()
 	if err != nil {
 		k.t.Fatal(err)
 	}
-	seen["stored values"], seen["files"] = string(stored), digestsIn(filepath.Join(k.dir, "notebooks"))
+	seen["stored values"], seen["files"] = string(stored), digestsIn(k.notebooks)
 	return seen
 }
 
@@ -104,9 +111,16 @@ func runBothWays(t *testing.T, cells []string) (chains int) {
 	if said, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, said)
 	}
-	fast, compiled := startObserved(t, lister, ""), startObserved(t, lister, runnerOff)
+	// A table stores the absolute path of its file, so the kernels use the same folder, one after the other.
+	root := filepath.Join(t.TempDir(), "work")
+	fast := startObserved(t, root, lister, "")
+	var observed []map[string]string
 	for _, code := range cells {
-		got, want := fast.observe(code), compiled.observe(code)
+		observed = append(observed, fast.observe(code))
+	}
+	compiled := startObserved(t, root, lister, runnerOff)
+	for i, code := range cells {
+		got, want := observed[i], compiled.observe(code)
 		for _, key := range []string{"status", "stdout", "stderr", "outputs", "stored values", "files"} {
 			if a, b := got[key], want[key]; a != b {
 				at := 0
@@ -114,7 +128,7 @@ func runBothWays(t *testing.T, cells []string) (chains int) {
 					at++
 				}
 				at = max(0, at-100)
-				t.Fatalf("%s\ndiffers in its %s. By %s:\n%.600s\nCompiled:\n%.600s", code, key, wayOf(fast.private),
+				t.Fatalf("%s\ndiffers in its %s. By %s:\n%.600s\nCompiled:\n%.600s", code, key, got["way"],
 					a[at:], b[at:])
 			}
 		}
