@@ -116,8 +116,10 @@ var storageSteps = []step{
 	throughBytes("parquet", func(b *bytes.Buffer, f frame.Frame) error { return parquetio.Write(b, f) },
 		func(r *bytes.Reader) (frame.Frame, error) { return parquetio.Read(r, r.Size()) }),
 	{"Save", func(s *state, _ *rand.Rand) {
-		s.table.Save("saved.csv")
-		s.table = study.Read("saved.csv")
+		s.fresh++ // Save refuses to replace the file of an earlier step with fewer rows
+		name := fmt.Sprintf("saved%d.csv", s.fresh)
+		s.table.Save(name)
+		s.table = study.Read(name)
 	}},
 	{"gob", func(s *state, _ *rand.Rand) {
 		data := frame.Must(s.table.GobEncode())
