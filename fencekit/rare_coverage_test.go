@@ -196,18 +196,19 @@ func TestRareCoverage(t *testing.T) {
 	}
 }
 
-// checkAutomaticCoverage tests the stopping rule, which all cases share. Two cases get all repetitions, and the costly
-// ones pool theirs. The remaining cases stop at the least number of trials, and would repeat their fixed runs.
+// checkAutomaticCoverage tests the stopping rule, which all cases share. Three cases get all repetitions, and the
+// costly ones pool theirs. The remaining cases stop at the least number of trials, and would repeat their fixed runs.
 func checkAutomaticCoverage(t *testing.T) {
 	const automatic, few = 0, 20
 	covered, intervals := 0, 0
 	named := func(name string) *rareCase {
 		return &rareCases[slices.IndexFunc(rareCases, func(c rareCase) bool { return c.name == name })]
 	}
-	for _, name := range []string{"curve", "few-exp-at-rate"} {
+	// An estimate of short-rival has a standard deviation of 7 %, so the mean of a few can miss by chance.
+	for _, name := range []string{"curve", "few-exp-at-rate", "short-rival"} {
 		t.Run(name, func(t *testing.T) { named(name).checkCoverage(t, automatic, 200, 180, 0.05) })
 	}
-	costly := []string{"file", "file-at-rate", "many-small-pauses", "narrow-window", "step-and-pause", "short-rival"}
+	costly := []string{"file", "file-at-rate", "many-small-pauses", "narrow-window", "step-and-pause"}
 	for _, name := range costly {
 		t.Run(name, func(t *testing.T) {
 			for _, s := range named(name).checkCoverage(t, automatic, few, 0, 0.05) {
