@@ -196,7 +196,6 @@ func TestShortRunsOfRedlockHaveOldLeadersToo(t *testing.T) {
 }
 
 func TestLeadersOfRedlockThatAgeTooSlowlyGetACaveat(t *testing.T) {
-	testenv.Slow(t)
 	for knobs, want := range map[string]bool{
 		"servers=5 loss=0.005":                     true,
 		"servers=5 loss=0.2":                       false,

@@ -116,7 +116,7 @@ var storageSteps = []step{
 	throughBytes("parquet", func(b *bytes.Buffer, f frame.Frame) error { return parquetio.Write(b, f) },
 		func(r *bytes.Reader) (frame.Frame, error) { return parquetio.Read(r, r.Size()) }),
 	{"Save", func(s *state, _ *rand.Rand) {
-		s.fresh++ // Save refuses to replace the file of an earlier step with fewer rows
+		s.fresh++ // Save refuses to replace the file of an earlier step with other data
 		name := fmt.Sprintf("saved%d.csv", s.fresh)
 		s.table.Save(name)
 		s.table = study.Read(name)
