@@ -57,6 +57,8 @@ type mixed struct {
 	parts []choice
 	last  int // index of the last part of positive weight: what is left goes to it
 	depth int // 1 for a mixture without mixtures inside
+
+	substituted float64 // the count given to [Dist.Substituted]; 0 for any other mixture
 }
 
 // A choice is a part with its integer threshold: it is taken when a random word is below the threshold and not below
@@ -262,7 +264,15 @@ func newEmpirical(r Source) (Dist, error) {
 		return Dist{}, err
 	}
 	r.Durations = slices.Clone(r.Durations)
-	return Dist{kind: empirical, rec: &r}, nil
+	r.timed = newTimeline(&r)
+	if r.Merged != nil {
+		merged, err := newEmpirical(*r.Merged)
+		if err != nil {
+			return Dist{}, err
+		}
+		r.Merged = merged.rec
+	}
+	return Dist{kind: empirical, rec: r.summarize()}, nil
 }
 
 func notNegative(what string, d time.Duration) error {
@@ -375,7 +385,8 @@ func (d *Dist) Draw(s *Stream) time.Duration {
 	case mixture:
 		return d.mix.choose(s.Uint64()).Draw(s)
 	case empirical:
-		return d.rec.Durations[s.Uint64n(uint64(len(d.rec.Durations)))]
+		lengths := d.rec.summary.lengths
+		return lengths[s.Uint64n(uint64(len(lengths)))]
 	}
 	panic("dist: Draw: " + d.String() + " is a share; resolve it with Of first")
 }
@@ -410,7 +421,7 @@ func (d Dist) Min() time.Duration {
 		}
 		return least
 	case empirical:
-		return slices.Min(d.rec.Durations)
+		return d.rec.summary.least
 	}
 	panic("dist: Min: " + d.String() + " is a share; resolve it with Of first")
 }
@@ -437,7 +448,7 @@ func (d Dist) Max() time.Duration {
 		}
 		return most
 	case empirical:
-		return slices.Max(d.rec.Durations)
+		return d.rec.summary.most
 	}
 	panic("dist: Max: " + d.String() + " is a share; resolve it with Of first")
 }
@@ -482,12 +493,12 @@ func (d Dist) Omitted() (out []Omission) {
 }
 
 // Rate returns the events per running second that a recording carries; 0 when it is unknown, and for every other
-// kind of distribution.
+// kind of distribution. It is the rate that goes with [Dist.Draw], so adjacent pauses count as one.
 func (d Dist) Rate() float64 {
 	if d.kind != empirical {
 		return 0
 	}
-	return d.rec.Rate()
+	return d.rec.merged().Rate()
 }
 
 // Equal reports whether d and e are the same distribution, given by the same figures in the same form.
@@ -501,8 +512,7 @@ func (d Dist) Equal(e Dist) bool {
 			return a.weight == b.weight && a.of.Equal(b.of)
 		})
 	case empirical:
-		return d.rec.Name == e.rec.Name && d.rec.Column == e.rec.Column && d.rec.Recorded == e.rec.Recorded &&
-			slices.Equal(d.rec.Durations, e.rec.Durations) && slices.Equal(d.rec.Steps, e.rec.Steps)
+		return d.rec.equal(e.rec)
 	}
 	return true
 }

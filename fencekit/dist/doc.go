@@ -21,7 +21,8 @@
 // converts it to durations once the unit, such as the lease, is known.
 //
 // In this package a file must be a table. Package recordings also reads the logs of language runtimes, ping and time
-// daemons. Recorded durations are drawn independently, so bursts in the file are not reproduced.
+// daemons. [Dist.Draw] takes recorded durations independently of each other. If the recording has times, [Dist.Replay]
+// gives them at their recorded distances, so that bursts stay together.
 //
 // # Repeatability
 //

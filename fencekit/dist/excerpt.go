@@ -4,37 +4,54 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"time"
 )
 
 // Section returns d with only the i-th of n consecutive parts of each recording, and at least one value. The recorded
 // time stays. A recording that is sorted by length has lost its order, and is shuffled first.
 //
-// If isCounted is true, n must be even. Half of the parts then have m + √m values and the others m − √m, so that they
-// vary as Poisson counts with the mean m would. Each recording has its own order of these.
+// If isCounted is true, the parts also vary in their number of values, and n must be even. A recording that can be
+// replayed is then cut into equal parts of its running time, and each part has its own recorded time. Of any other,
+// half of the parts have m + √m values and the others m − √m, as Poisson counts with the mean m would. Each recording
+// has its own order of these.
 func (d Dist) Section(i, n int, isCounted bool) Dist {
 	return d.withRecordings(func(whole Dist) Dist {
-		r, size := Source{Recording: whole.rec.Recording, Steps: whole.rec.Steps}, float64(len(whole.rec.Durations))
-		if r.IsSorted() {
-			r.Durations, r.Steps = shuffled(r.Durations, whole.rec.stream()), shuffled(r.Steps, whole.rec.stream())
-		}
-		from, to := float64(i), float64(i+1)
-		if isCounted {
-			excess := min(1, math.Sqrt(float64(n)/size))
-			for k, x := range shuffled(slices.Repeat([]float64{excess, -excess}, n/2), whole.rec.stream())[:i+1] {
-				to += x
-				if k < i {
-					from += x
-				}
+		part := whole.rec.summary.section(sectionKey{i, n, isCounted}, func() *Source {
+			if isCounted && whole.rec.timed != nil {
+				return whole.rec.timedSection(i, n)
+			}
+			return whole.rec.merged().untimedSection(i, n, isCounted)
+		})
+		return Dist{kind: empirical, rec: part}
+	})
+}
+
+// untimedSection is [Dist.Section] for lengths that are drawn independently.
+func (s *Source) untimedSection(i, n int, isCounted bool) *Source {
+	part := &Source{Recording: s.Recording, Steps: s.Steps}
+	if part.IsSorted() {
+		part.Durations = shuffled(part.Durations, s.stream())
+		part.Steps = shuffled(part.Steps, s.stream())
+	}
+	size := float64(len(s.Durations))
+	from, to := float64(i), float64(i+1)
+	if isCounted {
+		excess := min(1, math.Sqrt(float64(n)/size))
+		excesses := shuffled(slices.Repeat([]float64{excess, -excess}, n/2), s.stream())
+		for k, x := range excesses[:i+1] {
+			to += x
+			if k < i {
+				from += x
 			}
 		}
-		first := min(max(0, int(from/float64(n)*size)), len(r.Durations)-1)
-		end := min(max(int(to/float64(n)*size), first+1), len(r.Durations))
-		r.Durations = r.Durations[first:end]
-		if r.Steps != nil {
-			r.Steps = r.Steps[first:end]
-		}
-		return Dist{kind: empirical, rec: &r}
-	})
+	}
+	first := min(max(0, int(from/float64(n)*size)), len(s.Durations)-1)
+	end := min(max(int(to/float64(n)*size), first+1), len(s.Durations))
+	part.Durations = part.Durations[first:end]
+	if part.Steps != nil {
+		part.Steps = part.Steps[first:end]
+	}
+	return part.summarize()
 }
 
 // stream returns random numbers that depend on the recording's values, but not on its name or factor. Two recordings
@@ -51,10 +68,16 @@ func (s *Source) stream() Stream {
 // Substituted returns d as if count values of each recording, but at most half of them, had come from other.
 func (d Dist) Substituted(count float64, other Dist) Dist {
 	return d.withRecordings(func(whole Dist) Dist {
-		share := min(count/float64(len(whole.rec.Durations)), 0.5)
+		share := substitutedShare(count, whole.rec.summary.lengths)
 		other.forward = whole.forward
-		return Must(Mixture(Part{1 - share, whole}, Part{share, other}))
+		probe := Must(Mixture(Part{1 - share, whole}, Part{share, other}))
+		probe.mix.substituted = count
+		return probe
 	})
+}
+
+func substitutedShare(count float64, values []time.Duration) float64 {
+	return min(count/float64(len(values)), 0.5)
 }
 
 // withRecordings returns d with each of its recordings replaced.

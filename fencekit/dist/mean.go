@@ -26,7 +26,7 @@ func (d Dist) Mean() time.Duration {
 	case mixture:
 		return d.mix.average(Dist.Mean)
 	case empirical:
-		return d.rec.meanUpTo(unbounded)
+		return d.rec.summary.meanUpTo(unbounded)
 	}
 	return time.Duration(d.lo)
 }
@@ -49,7 +49,7 @@ func (d Dist) hasInfiniteMean() bool {
 // average. With a heavy tail, Mean is dominated by draws that are far longer, and would give too few.
 func (d Dist) MeanUpTo(limit time.Duration) time.Duration {
 	if d.kind == empirical {
-		return d.rec.meanUpTo(limit)
+		return d.rec.summary.meanUpTo(limit)
 	}
 	switch {
 	case limit <= d.Min():
@@ -113,12 +113,4 @@ func (m *mixed) average(value func(Dist) time.Duration) time.Duration {
 		weight += c.weight
 	}
 	return rounded(sum / weight)
-}
-
-func (s *Source) meanUpTo(limit time.Duration) time.Duration {
-	sum := 0.0
-	for _, d := range s.Durations {
-		sum += float64(min(d, limit))
-	}
-	return rounded(sum / float64(len(s.Durations)))
 }

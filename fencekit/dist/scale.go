@@ -89,7 +89,10 @@ func (s *Source) times(factor float64) *Source {
 		}
 		*list = all
 	}
-	return &scaled
+	if scaled.Merged != nil {
+		scaled.Merged = scaled.Merged.times(factor)
+	}
+	return scaled.summarize()
 }
 
 func multiplied(d time.Duration, factor float64) time.Duration {

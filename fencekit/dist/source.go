@@ -1,9 +1,11 @@
 package dist
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 )
 
@@ -19,10 +21,26 @@ type Source struct {
 	Starts []time.Duration
 	// Hosts names the host or process of each duration. It is nil unless the file has several.
 	Hosts []string
+	// ByHost divides the durations and the recorded time among the hosts. It is nil unless the file has several.
+	ByHost []HostPart
+	// Merged is the same recording with adjacent pauses counted as one. It is nil unless some pauses are adjacent.
+	// Independent draws take its lengths, since they would break up a storm of pauses otherwise.
+	Merged *Source
 
 	unscaled *Source // nil unless the durations were multiplied by factor
 	factor   float64
+	timed    *timeline // nil unless the recording can be replayed
+	summary  *summary  // nil until the source is part of a Dist
 }
+
+// A HostPart is the part of a recording that belongs to one host or process.
+type HostPart struct {
+	Count    int           // of its durations
+	Recorded time.Duration // its running time; 0 if that is unknown
+}
+
+// merged returns the recording whose lengths independent draws take.
+func (s *Source) merged() *Source { return cmp.Or(s.Merged, s) }
 
 // A Parser reads the text form with other files than tables, or for clock steps. Package recordings has the usual ones.
 type Parser struct {
@@ -63,4 +81,14 @@ func (p *parser) recording(name, column string) (Source, error) {
 		s.Remark = name + ": the values of jump_ms count as steps back; if they went forward, write forward(file(...))"
 	}
 	return s, err
+}
+
+// equal reports whether two sources are the same recording.
+func (s *Source) equal(other *Source) bool {
+	if s == other {
+		return true
+	}
+	isSameFile := s.Name == other.Name && s.Column == other.Column && s.Recorded == other.Recorded
+	hasSameValues := slices.Equal(s.Durations, other.Durations) && slices.Equal(s.Steps, other.Steps)
+	return isSameFile && hasSameValues && slices.Equal(s.Starts, other.Starts) && slices.Equal(s.ByHost, other.ByHost)
 }

@@ -2,7 +2,6 @@ package dist
 
 import (
 	"math"
-	"slices"
 	"time"
 
 	"fence/internal/explog"
@@ -42,11 +41,7 @@ func (d Dist) tail() func(time.Duration) float64 {
 	case pareto, weibull:
 		return func(x time.Duration) float64 { return Exp(-d.hazard(x)) }
 	case empirical:
-		sorted := slices.Sorted(slices.Values(d.rec.Durations))
-		return func(x time.Duration) float64 {
-			below, _ := slices.BinarySearch(sorted, x+1)
-			return float64(len(sorted)-below) / float64(len(sorted))
-		}
+		return d.rec.summary.tail
 	case mixture:
 		var tails []func(time.Duration) float64
 		for _, c := range d.mix.parts {

@@ -59,7 +59,8 @@
 //
 // # Times of pauses
 //
-// Pauses of one process with less than [MinGap] between them count as one, which includes the gaps.
+// A recording keeps its pauses as they were logged. For renewals and for independent draws, adjacent pauses of one
+// process count as one, which includes the gaps; see [Stops.Stretches].
 //
 // A stamp marks the end of a pause, but the start in gctrace and in JDK 8's [GC lines. Safepoints of JDK 13 and later
 // take their gaps from "Time since last", and from the stamps where lines were filtered out. Pause monitors and etcd

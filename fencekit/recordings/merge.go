@@ -1,6 +1,7 @@
 package recordings
 
 import (
+	"cmp"
 	"fmt"
 	"iter"
 	"slices"
@@ -10,39 +11,42 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/internal/durationtable"
 	"fence/internal/arith"
+	"fence/internal/sliceutil"
 )
 
 // MinGap is the least time between two stops in which a process gets anything done. A JVM with a full heap ran for 3 to
 // 15 ms between its collections, and its thread that renews a lease sent nothing in seven seconds.
 const MinGap = 50 * time.Millisecond
 
-// A Stretch is a stop, or several with less than [MinGap] between them.
+// A Stretch is a stop, or several adjacent ones; see [Stops.Stretches].
 type Stretch struct {
 	At, Length time.Duration // with the gaps
 	Count      int64         // see [Stop]
 	Stops      int           // how many were merged
 }
 
-// Stretches merges adjacent stops, whose lengths the function gives. Gaps add up where the stops between them are
-// shorter still: a process that is stopped for 2 ms in every 30 ms works as usual.
+// Stretches merges adjacent stops, whose lengths the function gives. Each stop earns its length as credit, up to
+// [MinGap], and each gap spends it. So a stretch is stopped for most of its length, and a process that is stopped for
+// 2 ms in every 30 ms works as usual.
 func (s *Stops) Stretches(length func(*Stop) time.Duration) iter.Seq[Stretch] {
 	return func(yield func(Stretch) bool) {
 		var last Stretch
-		var ahead time.Duration // by how much the process has lately run more than it stood still
+		var credit time.Duration
 		for i := range s.Stops {
 			p := &s.Stops[i]
 			next := Stretch{p.At, length(p), p.Count, 1}
-			ahead += max(0, next.At-last.At-last.Length)
-			if i > 0 && s.Timed && ahead < MinGap {
+			credit -= max(0, next.At-last.At-last.Length)
+			isAdjacent := s.Timed && credit > 0
+			credit = min(MinGap, max(0, credit)+min(next.Length, MinGap))
+			if isAdjacent {
 				last.Length = max(last.Length, arith.Plus(next.At-last.At, next.Length))
 				last.Stops++
-				ahead = max(0, ahead-next.Length)
 				continue
 			}
 			if i > 0 && !yield(last) {
 				return
 			}
-			last, ahead = next, 0
+			last = next
 		}
 		if len(s.Stops) > 0 {
 			yield(last)
@@ -53,17 +57,22 @@ func (s *Stops) Stretches(length func(*Stop) time.Duration) iter.Seq[Stretch] {
 // source completes a reading for a distribution. Its processes follow each other, and their running times add up.
 func (r *reading) source() dist.Source {
 	if r.processes == nil {
-		starts := r.merge()
-		return dist.Source{Recording: r.Recording, Remark: strings.Join(r.allRemarks(), "; "), Steps: r.steps,
-			Omitted: r.omitted, Starts: starts}
+		s := r.ofOneProcess()
+		s.Remark = strings.Join(r.allRemarks(), "; ")
+		return s
 	}
 	s := dist.Source{Recording: dist.Recording{Name: r.Name, Column: r.Column}}
-	for _, p := range r.processes {
-		s.Starts = append(s.Starts, p.merge()...)
-		s.Durations = append(s.Durations, p.Durations...)
-		s.Hosts = append(s.Hosts, slices.Repeat([]string{p.label}, len(p.Durations))...)
-		s.Recorded = arith.Plus(s.Recorded, p.Recorded)
-		s.Omitted = append(s.Omitted, p.omitted...)
+	parts := sliceutil.Map(r.processes, (*reading).ofOneProcess)
+	if slices.ContainsFunc(parts, func(part dist.Source) bool { return part.Merged != nil }) {
+		s.Merged = &dist.Source{Recording: s.Recording}
+	}
+	for i, part := range parts {
+		addHost(&s, &part)
+		s.Hosts = append(s.Hosts, slices.Repeat([]string{r.processes[i].label}, len(part.Durations))...)
+		s.Omitted = append(s.Omitted, part.Omitted...)
+		if s.Merged != nil {
+			addHost(s.Merged, cmp.Or(part.Merged, &part))
+		}
 	}
 	if len(s.Starts) < len(s.Durations) {
 		s.Starts = nil
@@ -77,33 +86,58 @@ func (r *reading) source() dist.Source {
 	return s
 }
 
-// merge puts the durations into the order of time, and returns their starts. If they are pauses, it merges adjacent ones.
-func (r *reading) merge() (starts []time.Duration) {
+// addHost appends the durations and the running time of one host to a recording.
+func addHost(all, host *dist.Source) {
+	all.Durations = append(all.Durations, host.Durations...)
+	all.Starts = append(all.Starts, host.Starts...)
+	all.ByHost = append(all.ByHost, dist.HostPart{Count: len(host.Durations), Recorded: host.Recorded})
+	all.Recorded = arith.Plus(all.Recorded, host.Recorded)
+}
+
+// ofOneProcess returns the durations of a reading without several processes, in the order of time if that is known.
+func (r *reading) ofOneProcess() dist.Source {
+	s := dist.Source{Recording: r.Recording, Steps: r.steps, Omitted: r.omitted}
 	if r.times.At == nil {
-		return nil
+		return s
 	}
 	if slices.Contains(r.dates, 0) {
 		r.dates = nil
 	}
-	s := r.ordered()
-	s.Timed = r.ofProcess // requests and jobs may overlap
-	var lengths []time.Duration
-	var gaps time.Duration // that are now within pauses, and so no running time
-	for each := range s.Stretches(func(p *Stop) time.Duration { return p.Most }) {
-		lengths, starts = append(lengths, each.Length), append(starts, r.dated(s.Origin+each.At))
+	stops := r.ordered()
+	s.Durations = make([]time.Duration, len(stops.Stops))
+	s.Starts = make([]time.Duration, len(stops.Stops))
+	for i, stop := range stops.Stops {
+		s.Durations[i] = stop.Most
+		s.Starts[i] = r.dated(stops.Origin + stop.At)
+	}
+	if r.ofProcess { // requests and jobs may overlap
+		s.Merged = mergedOf(&s, &stops)
+	}
+	return s
+}
+
+// mergedOf returns the [dist.Source.Merged] of one process, whose pauses are also given as stops.
+func mergedOf(logged *dist.Source, stops *Stops) *dist.Source {
+	merged := &dist.Source{Recording: dist.Recording{Name: logged.Name, Column: logged.Column}}
+	var gaps time.Duration // they are now within pauses, and so no running time
+	first := 0
+	for each := range stops.Stretches(func(p *Stop) time.Duration { return p.Most }) {
+		merged.Durations = append(merged.Durations, each.Length)
+		merged.Starts = append(merged.Starts, logged.Starts[first])
 		gaps += each.Length
+		for _, d := range logged.Durations[first : first+each.Stops] {
+			gaps -= d
+		}
+		first += each.Stops
 	}
-	for _, d := range r.Durations {
-		gaps -= d
+	if len(merged.Durations) == len(logged.Durations) {
+		return nil
 	}
-	if len(lengths) < len(r.Durations) {
-		r.remark("pauses less than %v apart are merged, which leaves %d of %d", MinGap, len(lengths), len(r.Durations))
+	merged.Recorded = logged.Recorded
+	if 0 < gaps && gaps < logged.Recorded {
+		merged.Recorded -= gaps
 	}
-	if 0 < gaps && gaps < r.Recorded {
-		r.Recorded -= gaps
-	}
-	r.Durations = lengths
-	return starts
+	return merged
 }
 
 // dated converts an uptime to a time since 1970, by a line near it that has both. It returns any other time as it is.

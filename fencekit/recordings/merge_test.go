@@ -20,15 +20,17 @@ start,host,duration_ms
 2026-03-02T10:30:00.000Z,a,500
 `
 
-func TestEachHostIsARecordingAndAdjacentPausesAreOne(t *testing.T) {
+func TestEachHostIsARecording(t *testing.T) {
 	const ms = time.Millisecond
 	s, err := Load("a.csv", holding(twoHosts), 0)
 	if err != nil {
 		t.Fatal(err)
 	}
 	ten := time.Duration(time.Date(2026, 3, 2, 10, 0, 0, 0, time.UTC).UnixNano())
-	got := []any{s.Durations, s.Hosts, s.Starts, s.Recorded}
-	want := []any{[]time.Duration{300 * ms, 700 * ms, 3020 * ms, 500 * ms}, []string{"b", "b", "a", "a"},
+	got := []any{s.Durations, s.Hosts, s.Starts, s.Recorded, s.Merged.Durations, s.Merged.Starts, s.Merged.Recorded}
+	want := []any{[]time.Duration{300 * ms, 700 * ms, 1000 * ms, 2000 * ms, 500 * ms}, []string{"b", "b", "a", "a", "a"},
+		[]time.Duration{ten + 1500*ms, ten + 20*time.Minute, ten, ten + 1020*ms, ten + 30*time.Minute}, 2 * time.Hour,
+		[]time.Duration{300 * ms, 700 * ms, 3020 * ms, 500 * ms},
 		[]time.Duration{ten + 1500*ms, ten + 20*time.Minute, ten, ten + 30*time.Minute}, 2*time.Hour - 20*ms}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %v, want %v", got, want)
@@ -38,7 +40,7 @@ func TestEachHostIsARecordingAndAdjacentPausesAreOne(t *testing.T) {
 func TestOnlyPausesAreMerged(t *testing.T) {
 	for parameter, want := range map[string]int{"pause": 4, "P1.pause": 4, "wire": 5, "work": 5} {
 		d, err := ParserFor(parameter, holding(twoHosts)).Parse("file(a.csv)")
-		if err != nil || len(d.Recordings()[0].Durations) != want {
+		if err != nil || len(d.Merged().Recordings()[0].Durations) != want {
 			t.Errorf("%s: got %v, %v; want %d durations", parameter, d.Recordings(), err, want)
 		}
 	}
@@ -76,13 +78,13 @@ func TestASimulationAndAdviseSeeTheSameBursts(t *testing.T) {
 			t.Fatal(err, stopsErr)
 		}
 		var advised []time.Duration
-		elapsed := drawn.Recorded
+		elapsed := drawn.Merged.Recorded
 		for _, p := range stops.Processes {
 			for s := range p.Stretches(func(s *Stop) time.Duration { return s.Most }) {
 				advised, elapsed = append(advised, s.Length), elapsed+s.Length
 			}
 		}
-		for _, got := range [][]time.Duration{drawn.Durations, advised} {
+		for _, got := range [][]time.Duration{drawn.Merged.Durations, advised} {
 			if !slices.Equal(slices.Sorted(slices.Values(got)), slices.Sorted(slices.Values(want))) {
 				t.Errorf("seed %d: got %v, want %v", seed, got, want)
 			}
@@ -118,7 +120,7 @@ func TestAClassHistogramDoesNotHideItsCollection(t *testing.T) {
 	const sizes = "[PSYoungGen: 6000K->0K(60000K)] 136000K->80000K(200000K), 31.0000000 secs]\n"
 	for text, want := range map[string]string{
 		"20.000: [Full GC (Ergonomics) 20.000: " + histogram + sizes:      "[31s]",
-		"20.000: " + histogram + "23.000: [Full GC (Ergonomics) " + sizes: "[34s]",
+		"20.000: " + histogram + "23.000: [Full GC (Ergonomics) " + sizes: "[3s 31s]",
 	} {
 		s, err := Load("gc.log", holding(text), 0)
 		if err != nil || fmt.Sprint(s.Durations) != want || s.Omitted != nil {

@@ -80,7 +80,7 @@ Safepoint "B", Time since last: 2100000000 ns, Reaching safepoint: 9 ns, Leaving
 	{"JVM, no decorators", young[1:], "[4ms] in 0s", ""},
 	{"JVM, restart", "[10.004s]" + young + "[0.005s] Using G1\n[5.009s]" + young, "[4ms 4ms] in 15.005s",
 		"decreases at line 2"},
-	{"JVM, out of order", "[10.008s]" + young + "[10.007s]" + young, "[5ms] in 10s", "leaves 1 of 2"},
+	{"JVM, out of order", "[10.008s]" + young + "[10.007s]" + young, "[4ms 4ms] in 10s", ""},
 	{"Go", "took: 0.500: ok\ngc 1 @0.100s 0%: 0.20+59+0.30 ms clock, 1.9+12/17/0+1.9 ms cpu\ngc 2 @5.0s 0%: 0.1GET /\n" +
 		"gc 3 @10.001s 0% (checking for goroutine leaks): 0.10+59+0.40 ms clock, 1.9+12/17/0+1.9 ms cpu (forced)\n",
 		"[200µs 300µs 100µs 400µs] in 10s", "damaged: line 3"},

@@ -43,6 +43,8 @@ type Use struct {
 	Share float64
 	// Lease is the time that a fault competes with, and Harmful a length of it that does all the damage it can.
 	Lease, Harmful time.Duration
+	// IsReplayed is true if the trials keep the recorded distances between the values.
+	IsReplayed bool
 }
 
 func (u Use) key() string { return keyOf(u.Recording) }
@@ -116,6 +118,9 @@ func (r *Run) ChangeRated(d dist.Dist) (dist.Dist, float64) {
 		return r.Change(d), d.Rate()
 	}
 	d = d.Section(r.section, r.sections, true)
+	if !d.Replay().IsZero() { // the section has its own recorded time
+		return d, d.Rate()
+	}
 	return d, d.Rate() * float64(r.sections)
 }
 
@@ -186,12 +191,6 @@ func Describe(uses []Use) string {
 func Notes(uses []Use) (notes []frame.Note) {
 	for _, u := range uses {
 		notes = append(notes, frame.Note{Kind: evidence.Summary, Text: Describe([]Use{u})})
-		if u.burst() > 1 {
-			notes = append(notes, evidence.CaveatNotes(evidence.Caveat{Kind: evidence.Bursts,
-				Fact: "long " + u.Noun + "s come in bursts in the recording, but the model spreads them evenly, so it " +
-					"misses the harm of several in a row, and the intervals may be too narrow",
-				Remedy: "record until there are many bursts"})...)
-		}
 	}
 	return notes
 }
