@@ -29,7 +29,8 @@ type Omission struct {
 	// Longest is the longest stop that the omitted part could contain, including adjacent stops.
 	// It is the largest duration if there is no known limit.
 	Longest time.Duration
-	IsRow   bool // it is a line of a table that looks like a row, but was skipped
+	// BarsSimulation is true if a simulation refuses the file, as for a skipped line that looks like a row.
+	BarsSimulation bool
 }
 
 // Rate returns the events per running second: the number of durations over the time recorded, 0 when that is

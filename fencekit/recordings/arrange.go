@@ -18,8 +18,9 @@ type entry struct {
 	boot     time.Duration // the date at which the process started; 0 if the line does not show it
 	position time.Duration // the stamp by which it is sorted; a line without one stays with the line before
 	line     int
-	number   int32 // of the collection, from 0; -1 if it has none
-	detail   int32 // for the converter
+	number   int32  // of the collection, from 0; -1 if it has none
+	detail   int32  // for the converter
+	wording  uint32 // tells apart lines that are alike in all other fields; see wordingOf
 	what     event
 
 	ownsNumber  bool // no other pause of its process has that number
@@ -57,6 +58,18 @@ func (e *entry) date() time.Duration {
 		return e.boot + e.at
 	}
 	return e.at
+}
+
+// wordingOf returns the FNV-1a hash of a part of a line. It skips blanks, which wrapping may have changed.
+func wordingOf(text string) uint32 {
+	const offset, prime = 2166136261, 16777619
+	hash := uint32(offset)
+	for i := range len(text) {
+		if text[i] != ' ' {
+			hash = (hash ^ uint32(text[i])) * prime
+		}
+	}
+	return hash
 }
 
 // jitter is by how much threads write lines out of order, at most.
@@ -198,16 +211,14 @@ func withoutRepeats(all []entry) []entry {
 	}
 	type key struct {
 		at, length, since time.Duration
-		number, detail    int32
+		number            int32
+		wording           uint32
 		what              event
 	}
 	seen := map[key]bool{}
 	return slices.DeleteFunc(all, func(e entry) bool {
-		k := key{e.at, e.length, e.since, e.number, 0, e.what}
-		if e.what == collectionEvent {
-			k.detail = e.detail // two short pauses of one cycle may be alike but for their kind
-		}
-		repeated := seen[k] && e.kind != unstamped && (e.what != stallEvent || e.length > tight)
+		k := key{e.at, e.length, e.since, e.number, e.wording, e.what}
+		repeated := seen[k] && e.kind != unstamped
 		seen[k] = true
 		return repeated
 	})

@@ -21,9 +21,11 @@
 // "have not heard from server" is not counted: it shows the same pause, or the network. It is an omission if no pause
 // explains it.
 //
-// JVM decorators, decimal commas, colours, envelopes, wrapped lines and the program's own lines are accepted. ZGC's
-// allocation stalls stop single threads; only fence advise counts them, as pauses between 0 and their length. Lost and
+// JVM decorators, decimal commas, colours, envelopes, wrapped lines and the program's own lines are accepted. Lost and
 // duplicate pings are skipped with a remark, and time<1ms counts as 1 ms.
+//
+// ZGC's stalls count as pauses, since the stalled thread may be the one that holds or renews the lease. A log with
+// ZGC's pauses but without a line of the tag gc would not show them, which is an omission of any length.
 //
 // A program's own warnings are not counted. They raise a doubt if they show a pause of 1 s or more that is longer than
 // any counted. Fence knows those of HBase, Cassandra, Ignite, Elasticsearch, Neo4j, HikariCP and ZooKeeper's client,
@@ -36,7 +38,8 @@
 // The running time is the first of these that the log has:
 //
 //  1. A line "# recorded: 24h".
-//  2. The sum of "Time since last", or the span of the stamps if that is clearly more, as after grep.
+//  2. The sum of "Time since last", or the span of the stamps if that is clearly more, as after grep. A log
+//     with stalls skips this.
 //  3. The last uptime, less the pauses. A rotated log counts from its first pause, and after a restart times add up.
 //  4. The time from the first date to the last, less the pauses.
 //
@@ -61,6 +64,10 @@
 //
 // A recording keeps its pauses as they were logged. For renewals and for independent draws, adjacent pauses of one
 // process count as one, which includes the gaps; see [Stops.Stretches].
+//
+// In a table and in a JVM's log, pauses of one process that overlap count once, as their union. They stay apart if the
+// rounding of their stamps can explain the overlap, or if the stamps are an envelope's and the log has no stalls.
+// Without stamps, consecutive lines of stalls are one pause, as long as the longest.
 //
 // A stamp marks the end of a pause, but the start in gctrace and in JDK 8's [GC lines. Safepoints of JDK 13 and later
 // take their gaps from "Time since last", and from the stamps where lines were filtered out. Pause monitors and etcd

@@ -17,11 +17,7 @@ func (r *reading) order(stops []Stop) {
 		stops[i].At = r.times.At[i]
 	}
 	sortByTime(stops)
-	side := r.times.Side
-	if side == durationtable.Either {
-		side = r.likelierSide(stops)
-	}
-	if side == durationtable.End {
+	if r.side() == durationtable.End {
 		for i := range stops {
 			stops[i].At -= stops[i].Most
 		}
@@ -36,6 +32,20 @@ func sortByTime(stops []Stop) {
 	if earlier := func(a, b Stop) int { return cmp.Compare(a.At, b.At) }; !slices.IsSortedFunc(stops, earlier) {
 		slices.SortStableFunc(stops, earlier)
 	}
+}
+
+// side returns the end of the durations that their stamps mark. If the file does not say, it settles on one.
+func (r *reading) side() durationtable.Side {
+	if r.times.Side != durationtable.Either {
+		return r.times.Side
+	}
+	stops := make([]Stop, len(r.Durations))
+	for i, d := range r.Durations {
+		stops[i] = Stop{At: r.times.At[i], Most: d}
+	}
+	sortByTime(stops)
+	r.times.Side = r.likelierSide(stops)
+	return r.times.Side
 }
 
 // likelierSide takes the stamps for starts or for ends, whichever makes fewer stops overlap. If that does not tell, it is whichever

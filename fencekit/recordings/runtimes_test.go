@@ -73,14 +73,14 @@ Safepoint "B", Time since last: 2100000000 ns, Reaching safepoint: 9 ns, Leaving
 [0.960s][gc] Allocation Stall (main) 11.000ms
 [0.970s][gc,phases] GC(0) O: Pause Mark End 0.600ms
 [9.001s][gc,heap,exit] Heap
-`, "[400µs 600µs] in 9s", "left out: 1, up to 11ms"},
+`, "[400µs 11ms 600µs] in 8.989s", "1, up to 11ms"},
 	{"JVM, end of summer time", "[2026-10-25T02:59:55.000+0200] Using G1\n[2026-10-25T02:00:05.004+0100]" + young, "[4ms] in 10s", ""},
 	{"JVM, uptimemillis", "[1798179413776ms][2004ms][77]" + young, "[4ms] in 2s", ""},
 	{"JVM, timenanos", "[70000000000ns] Using G1\n[73004000000ns]" + young, "[4ms] in 3s", ""},
 	{"JVM, no decorators", young[1:], "[4ms] in 0s", ""},
 	{"JVM, restart", "[10.004s]" + young + "[0.005s] Using G1\n[5.009s]" + young, "[4ms 4ms] in 15.005s",
 		"decreases at line 2"},
-	{"JVM, out of order", "[10.008s]" + young + "[10.007s]" + young, "[4ms 4ms] in 10s", ""},
+	{"JVM, out of order", "[10.008s]" + young + "[10.007s]" + young, "[5ms] in 10.003s", "leaves 1 of 2"},
 	{"Go", "took: 0.500: ok\ngc 1 @0.100s 0%: 0.20+59+0.30 ms clock, 1.9+12/17/0+1.9 ms cpu\ngc 2 @5.0s 0%: 0.1GET /\n" +
 		"gc 3 @10.001s 0% (checking for goroutine leaks): 0.10+59+0.40 ms clock, 1.9+12/17/0+1.9 ms cpu (forced)\n",
 		"[200µs 300µs 100µs 400µs] in 10s", "damaged: line 3"},
@@ -157,7 +157,7 @@ func TestColumnsAndRefusals(t *testing.T) {
 		{exported + "1,5,9,20,0,25,GC\n", "", "a.log:2: the row has 7 fields but the header has 5"},
 		{"PING db (192.0.2.1) 56(84) bytes of data.\n", "", "without a reply"},
 		{exported, "", "without a pause"},
-		{"[0.109s][info][gc] Using The Z Garbage Collector\n", "", "record it with -Xlog:safepoint"},
+		{"[0.109s][info][gc] Using The Z Garbage Collector\n", "", "record it with -Xlog:gc*,safepoint"},
 		{"CommandLine flags: -XX:+PrintGC\n", "", "without a complete pause"},
 		{"3 packets transmitted, 0 received, 100% packet loss, time 2003ms\n", "", "without a reply"},
 	} {

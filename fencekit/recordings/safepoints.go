@@ -8,16 +8,31 @@ import (
 	"fence/internal/arith"
 )
 
-// countGaps takes the running time from "Time since last", which is exact. But that also counts from a safepoint whose line was
-// filtered out, so the stamps count if they show clearly more.
-func (j *jvm) countGaps() (filtered bool) {
+// useSafepointGaps takes the running time and the times of the pauses from "Time since last". Those gaps include the
+// stalls, so a log with stalls goes by its stamps.
+func (j *jvm) useSafepointGaps() {
 	if j.runs != nil && j.runs[0].from-j.since[0] < time.Second {
-		j.runs[0].numbered, j.runs[0].started = true, true
+		j.runs[0].numbered = true
+		j.runs[0].started = true
 	}
 	var between time.Duration
 	for _, d := range j.since {
 		between = arith.Plus(between, d)
 	}
+	switch {
+	case j.stalls == nil:
+		j.useGaps(j.countGaps(between))
+	case j.times.At == nil && j.Recorded == 0:
+		for _, e := range j.stalls {
+			between = max(0, between-e.length)
+		}
+		j.Recorded = between
+	}
+}
+
+// countGaps takes the running time from the sum of the gaps, which is exact. But a gap also counts from a safepoint
+// whose line was filtered out, so the stamps count if they show clearly more.
+func (j *jvm) countGaps(between time.Duration) (filtered bool) {
 	covered := j.clocks.length()
 	if j.runs != nil {
 		var all span

@@ -36,11 +36,9 @@ type Stops struct {
 // A Stop is one pause or outage, or several that the recording does not tell apart.
 type Stop struct {
 	At time.Duration // when it began, from any origin
-	// It lasted from Least to Most. They differ for the bucket of a histogram, and for the stall of one thread, which may have
-	// stopped nothing that matters.
+	// It lasted from Least to Most. They differ for the bucket of a histogram.
 	Least, Most time.Duration
-	Count       int64  // at least 1
-	Thread      string // the only one that was stopped; empty if all were
+	Count       int64 // at least 1
 }
 
 // Unbounded is the Most of a stop of which only the Least is known: the bucket +Inf.

@@ -13,7 +13,7 @@ import (
 	"fence/fencekit/dist"
 )
 
-// described writes stops as 3s@10s, 1s-2s*30 or 0s-5s/thread, with the time observed and the remarks, or the error.
+// described writes stops as 3s@10s or 1s-2s*30, with the time observed and the remarks, or the error.
 func described(s Stops, err error) string {
 	if err != nil {
 		return err.Error()
@@ -26,9 +26,6 @@ func described(s Stops, err error) string {
 		}
 		if stop.Count != 1 {
 			text += fmt.Sprint("*", stop.Count)
-		}
-		if stop.Thread != "" {
-			text += "/" + stop.Thread
 		}
 		if s.Timed {
 			text += "@" + stop.At.String()
@@ -102,11 +99,11 @@ var logsOfPauses = []stopCase{
 		"[1ms@0s 2ms@31ms 1ms@10s 1ms@10.006s] over 10s", "rotated"},
 	{"GCViewer", exported + "9.0,9,20,1,GC\n10.0,1,20,0,NONE\n10.01,9,20,5,GC\n", "[1s@0s 5s@1.01s]", "ends of the pauses"},
 	{"a stall", fullLine("[10.000s]", 0, 1) + "[50.000s] Allocation Stall (elector (1)) 24000.000ms\n" + fullLine("[60.000s]", 1, 1),
-		"[1ms@0s 0s-24s/elector (1)@16.001s 1ms@50s] over 1m0s", "up to 24s"},
+		"[1ms@0s 24s@16.001s 1ms@50s] over 1m0s", "up to 24s"},
 	{"a stall among safepoints", stopLine("[2.000s]", sec, sec) + "[9.000s] Allocation Stall (main) 3000.000ms\n",
-		"[1s@0s 0s-3s/main@5s]", ""},
+		"[1s@0s 3s@5s] over 9s", ""},
 	{"only stalls", "[0.010s] Using The Z Garbage Collector\n[50.000s] Allocation Stall (main) 24000.000ms\n",
-		"[0s-24s/main@0s] over 50s", ""},
+		"[24s@0s] over 50s", ""},
 	{"a pause monitor", hour + "2026-03-02 10:00:52,400" + paused + "52300ms\nNo GCs detected\n2026-03-02 10:00:52,401" + unheard,
 		"[52.3s@0s] over 1h0m52.3s", "are not counted"},
 	{"a monitor sleeps through the gaps of a storm", "2026-03-02 10:00:00,000 INFO up\nCompiled by x on 2017-08-01T01:00:00Z\n" +
@@ -238,7 +235,7 @@ var filesOfOutages = []stopCase{
 	{"start and end", hour + "start,end,timeout_s\n2026-03-02 10:00:00,2026-03-02 10:05:00,5\n", "[5m0s@0s]",
 		"end-start"},
 	{"two histograms", requestBuckets + syncBuckets, "recording: a:", "apiserver_request_duration_seconds, wal_fsync_ms"},
-	{"a JVM", fullLine("[10.000s]", 0, 1000) + "[20.000s] Allocation Stall (main) 2.000ms\n", "[1s@0s] over 20s", "ZooKeeper's"},
+	{"a JVM", fullLine("[10.000s]", 0, 1000) + "[20.000s] Allocation Stall (main) 2.000ms\n", "[1s@0s 2ms@10.998s] over 20s", "ZooKeeper's"},
 }
 
 func TestLoadPauses(t *testing.T) {

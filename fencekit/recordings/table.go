@@ -60,8 +60,20 @@ func (r *reading) readTable(from io.Reader, q request) error {
 	if t.Sources != nil && r.role != outages && !q.jobs && (r.stated || r.role == drawn) {
 		r.splitBySource(t.Sources)
 	}
+	isOneProcess := t.Sources == nil
 	if t.Stamps.Uptimes {
-		r.placeUptimes()
+		runs := r.placeUptimes()
+		isOneProcess = isOneProcess && runs == 1
+	}
+	if !r.ofProcess {
+		return nil
+	}
+	resolution := unpaddedResolution(r.times)
+	if isOneProcess {
+		r.uniteOverlaps(resolution)
+	}
+	for _, p := range r.processes {
+		p.uniteOverlaps(resolution)
 	}
 	return nil
 }
@@ -114,8 +126,9 @@ func (r *reading) splitBySource(sources []string) {
 	r.processes[0].doubts, r.processes[0].omitted = r.doubts, r.omitted
 }
 
-// placeUptimes puts the uptimes of a table on one line of time, on which each run follows the one before.
-func (r *reading) placeUptimes() {
+// placeUptimes puts the uptimes of a table on one line of time, on which each run follows the one before. It
+// returns the number of runs.
+func (r *reading) placeUptimes() int {
 	entries := make([]entry, len(r.times.At))
 	for i, at := range r.times.At {
 		entries[i] = entry{stamp: stamp{at, byUptime}, what: lifeEvent, line: i, number: -1}
@@ -127,4 +140,5 @@ func (r *reading) placeUptimes() {
 			r.times.At[e.line] = e.at
 		}
 	}
+	return len(s.runs)
 }

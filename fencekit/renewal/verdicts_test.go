@@ -28,8 +28,8 @@ func roughAdvice(t *testing.T, system string, q Question) *Advice {
 func hourly(lengths ...time.Duration) []recordings.Stops { return year(time.Hour, lengths...) }
 
 // bucket returns a year's recording with two stops in a range of lengths.
-func bucket(least, most time.Duration, thread string) []recordings.Stops {
-	stops := []recordings.Stop{{Least: least, Most: most, Count: 2, Thread: thread}}
+func bucket(least, most time.Duration) []recordings.Stops {
+	stops := []recordings.Stop{{Least: least, Most: most, Count: 2}}
 	return []recordings.Stops{{Over: Year, Stops: stops}}
 }
 
@@ -63,11 +63,10 @@ func TestVerdictsOnSmallRecordings(t *testing.T) {
 		{Question{Stops: three}, 1, 1, "2 such pauses"}, // the mean of 0, 1 and 2
 		{Question{Stops: slices.Concat(three, hourly())}, 2 / 3.5, 2 / 3.5, "4 recordings for 3 replicas"},
 		{Question{Stops: year(0, times(10, 6*second)...)}, 1, 1, "10 pauses came in a row|took 6 s"},
-		{Question{Stops: bucket(second, minute, "")}, 0, 2, "may not hold|may need a fence|between 1 s|no timestamps"},
-		{Question{Stops: bucket(0, minute, "main")}, 0, 2, `no pause in|"main" alone|between 0 and 2`},
-		{Question{Stops: bucket(minute, recordings.Unbounded, ""), Target: 4}, 2, 2, "2 fell into|No settings survive"},
+		{Question{Stops: bucket(second, minute)}, 0, 2, "may not hold|may need a fence|between 1 s|no timestamps"},
+		{Question{Stops: bucket(minute, recordings.Unbounded), Target: 4}, 2, 2, "2 fell into|No settings survive"},
 		{Question{Outages: long}, 1, 1, "lost to outages|steps down about|outages alone|pauses (--pauses)"},
-		{Question{Outages: bucket(second, minute, "")}, 0, 2, "steps down up to|back-to-back outages"},
+		{Question{Outages: bucket(second, minute)}, 0, 2, "steps down up to|back-to-back outages"},
 		{Question{Outages: slices.Concat(long, short)}, 0.5, 0.5, "on 2 servers|2 outages in " + Span(Year)},
 		{Question{Outages: hourly(9 * second), Target: 4}, 0, 0, "depends on the kind|kind lose), the lease is lost"},
 		{Question{Stops: long, Outages: long}, 2, 2, "pauses and outages|1 of at least"},

@@ -10,7 +10,8 @@ import (
 func (t *sheet) gauge(c *column, out *Table) {
 	step := evenStep(out.Stamps.At)
 	named := c.called("max maximum last avg average mean median quantile percentile p gauge")
-	if step == 0 && !named || c.durations == nil {
+	// No gauge is sampled that often, but threads that stall together get such stamps.
+	if step <= Tight && !named || c.durations == nil {
 		return
 	}
 	held := slices.Compact(slices.Clone(c.durations))

@@ -16,9 +16,9 @@ import (
 
 // An Omission is a part of a table that may hold durations and was not counted. Package dist exports the same fields.
 type Omission struct {
-	What, Remedy string
-	Longest      time.Duration
-	IsRow        bool
+	What, Remedy   string
+	Longest        time.Duration
+	BarsSimulation bool
 }
 
 // Tight is a gap between two stops that is too short for a renewal to get through.

@@ -27,7 +27,9 @@ func (t *sheet) suspects(used *column) []Omission {
 		o.Longest = arith.Plus(o.Longest, length)
 		if length > longest[s.Cause] {
 			longest[s.Cause] = length
-			o.What, o.Remedy, o.IsRow = t.name+": "+s.Problem(), s.Remedy(), true
+			o.What = t.name + ": " + s.Problem()
+			o.Remedy = s.Remedy()
+			o.BarsSimulation = true
 		}
 	}
 	return sliceutil.Where(byCause[:], func(o Omission) bool { return o.Longest > 0 })

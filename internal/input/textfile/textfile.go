@@ -33,7 +33,7 @@ var foreign = []struct{ magic, what string }{
 	{"\x00\x00\xfe\xff", "UTF-32; save it as UTF-8"},
 	{"PAR1\x15", "a Parquet file; fence-parquet converts it to CSV"},
 	{"ARROW1\x00", "an Arrow file; fence-parquet converts it to CSV"},
-	{"FLR\x00", "a Java flight recording; give the log of -Xlog:safepoint instead"},
+	{"FLR\x00", "a Java flight recording; give the log of -Xlog:gc*,safepoint instead"},
 	{"SQLite f", "an SQLite database; export the table as CSV"},
 	{"%PDF-", "a PDF, not a text file"},
 	{"\x89PNG", "a picture, not a text file"},
