@@ -109,7 +109,11 @@ func (a *Advice) notCounted() string {
 	if a.pauses.records == nil {
 		all = append(all, "pauses (--pauses)")
 	} else if a.pauses.untimed != nil {
-		all = append(all, "back-to-back pauses ("+a.pauses.whyUntimed()+")")
+		bursts := "back-to-back pauses"
+		if a.Lease.LimitsWork() {
+			bursts = "bursts of pauses"
+		}
+		all = append(all, bursts+" ("+a.pauses.whyUntimed()+")")
 	}
 	if a.outages.records == nil && a.Lease.Retry > 0 {
 		all = append(all, "outages (--outages)")
@@ -332,9 +336,12 @@ func (a *Advice) withoutLongPauses() string {
 	if years >= 1/cmp.Or(a.Target, 1) && !a.doubted() {
 		opening = "You need no fence for the pauses that were recorded"
 	}
-	return fmt.Sprintf("%s. No pause reached %s in the %s recorded. Stale writes could still happen as often as "+
-		"every %s.%s",
-		opening, Span(a.today.pauses.both.least()), Span(a.Over), ratetext.Years(years), more)
+	absent := "No pause reached"
+	if a.Lease.Retry == 0 {
+		absent = "The pauses within one " + a.Lease.jobName() + " never added up to"
+	}
+	return fmt.Sprintf("%s. %s %s in the %s recorded. Stale writes could still happen as often as every %s.%s",
+		opening, absent, Span(a.today.pauses.both.least()), Span(a.Over), ratetext.Years(years), more)
 }
 
 // Yearly writes a rate with two digits.

@@ -14,6 +14,17 @@ type cause struct {
 	often   *rate                       // what losses has found
 	stopped chances                     // the holder loses the lease or is suspended; nil if it is never suspended
 	without func(time.Duration) float64 // the mean seconds without a holder after a step-down
+	// summed has the losses of each recording, if the pauses within a section add up. The chances are then those of a
+	// single pause.
+	summed map[*course][]loss
+}
+
+// incidents returns the rate of the incidents that lose the lease, each weighted by the harm of its length.
+func (c *cause) incidents(harm func(time.Duration) float64) rate {
+	if c.summed == nil {
+		return c.count(c.lost, byIncidents, harm)
+	}
+	return c.rate(func(r *record, of *course) tally { return r.tallyLosses(c.summed[of], harm) })
 }
 
 // A trial holds a lease against the evidence.
@@ -35,6 +46,9 @@ func (a *Advice) try(l *Lease, n int) *trial {
 	if l.LimitsWork() {
 		// A section that outlasts the lease has lost it, whether or not another replica comes in time to take it.
 		t.work.lost, t.work.both = chances{{l.workLimit(), 1}}, from(t.moments, func(m *moment) time.Duration { return m.limit })
+	}
+	if l.LimitsWork() && a.pauses.records != nil {
+		t.bySections(a.lengths)
 	}
 	return t
 }
@@ -92,7 +106,7 @@ func (t *trial) losses(c *cause) rate {
 		return rate{}
 	}
 	if c.often == nil {
-		c.often = new(c.count(c.lost, byIncidents, always))
+		c.often = new(c.incidents(always))
 	}
 	return *c.often
 }
@@ -129,7 +143,7 @@ func (t *trial) late(c *cause, both chances, sent func(time.Duration) float64) r
 	if len(both) == 0 {
 		return rate{}
 	}
-	r := c.count(c.lost, byIncidents, func(d time.Duration) float64 { return c.share(both, d) * sent(d) })
+	r := c.incidents(func(d time.Duration) float64 { return c.share(both, d) * sent(d) })
 	r.heaviest *= sent(Year) // a longer pause is likelier to have a write fall due
 	return r
 }

@@ -20,9 +20,9 @@ const maxDoubts = 3
 // doubts is the one check of what the readers passed over. An omission could change the answer if it may stand for a
 // stop that loses today's lease, or the proposed one, which may be nil.
 func (a *Advice) doubts(proposed *trial) []string {
-	pauses, outages, work := a.today.harmlessBelow()
+	pauses, outages, work := a.today.harmlessBelow(a.LongestTotal)
 	if proposed != nil {
-		p, o, w := proposed.withOutages(unreachable).harmlessBelow()
+		p, o, w := proposed.withOutages(unreachable).harmlessBelow(a.LongestTotal)
 		pauses, outages, work = min(pauses, p), min(outages, o), min(work, w)
 	}
 	ofPauses := describeOmissions(a.pauses.omitted(), pauses, "a pause")
@@ -37,11 +37,16 @@ func (a *Advice) doubts(proposed *trial) []string {
 	return all
 }
 
-// harmlessBelow returns the length from which one more pause, outage or section would add to the losses.
-func (t *trial) harmlessBelow() (pause, outage, section time.Duration) {
+// harmlessBelow returns the length from which one more pause, outage or section would add to the losses. A pause may
+// come on top of the given total within a section.
+func (t *trial) harmlessBelow(total time.Duration) (pause, outage, section time.Duration) {
 	pause = t.pauses.lost.least()
 	if pause < t.Lasts/100 { // some sections end so close to the end of their lease that any pause has a tiny chance
 		pause = max(t.Lasts/100, t.pauses.lost.quantile(0.01))
+	}
+	if total > 0 {
+		room := max(0, t.workLimit()-t.Section) - total
+		pause = min(pause, max(t.Lasts/100, room))
 	}
 	return pause, t.outages.lost.least(), t.work.lost.least()
 }

@@ -3,6 +3,7 @@ package renewal
 import (
 	"math/bits"
 	"slices"
+	"sync"
 	"time"
 
 	"fence/fencekit/dist"
@@ -23,6 +24,8 @@ type stretch struct {
 type course struct {
 	all  []stretch
 	long map[time.Duration][]stretch // those from a power of two on, or all if that is most of them
+	// totals returns the same recording for a lease with a limit on its sections. Only such a lease pays for it.
+	totals func() pauseTotals
 }
 
 // from returns all stretches of some length and more, and some others. Hundreds of leases are held against a million pauses, of
@@ -38,7 +41,7 @@ func (c *course) from(least time.Duration) []stretch {
 	return c.long[least]
 }
 
-func newCourse(all []stretch) *course { return &course{all, map[time.Duration][]stretch{}} }
+func newCourse(all []stretch) *course { return &course{all: all, long: map[time.Duration][]stretch{}} }
 
 // A record is one recording as stretches.
 type record struct {
@@ -93,7 +96,9 @@ func stretches(s recordings.Stops, lasts func(*recordings.Stop) time.Duration) *
 	for each := range s.Stretches(lasts) {
 		all = append(all, stretch{each.At, each.Length, float64(each.Count), each.Stops})
 	}
-	return newCourse(all)
+	c := newCourse(all)
+	c.totals = sync.OnceValue(func() pauseTotals { return newPauseTotals(s, lasts, c) })
+	return c
 }
 
 // stopsOf is a recording that has no times.
@@ -152,23 +157,34 @@ type counting bool
 
 const byIncidents, byStretches counting = true, false
 
+// A loss begins a new incident if it comes incidentGap after the last one, or longestIncident after the first.
+const (
+	incidentGap     = time.Minute
+	longestIncident = 10 * time.Minute
+)
+
 // goesOnFrom reports whether a stretch belongs to the incident of those before it. Within a minute the old holder has hardly got the
 // lease back, and what stopped it is hardly over. But trouble that comes again and again for more than ten minutes is no single
 // incident, unless it leaves hardly any time between.
 func (s *stretch) goesOnFrom(first, last *stretch) bool {
 	gap := s.at - last.at - min(last.lasts, s.at-last.at)
-	return gap < time.Second || gap < time.Minute && s.at-first.at < 10*time.Minute
+	return gap < time.Second || gap < incidentGap && s.at-first.at < longestIncident
 }
 
 // count finds how often the lease is lost, and what follows from that: lost is the chance of a loss, and harm is what a stretch of
 // some length then comes to. By incidents each counts once, since who has lost the lease cannot lose it again.
-func (e *evidence) count(lost chances, by counting, harm func(time.Duration) float64) (r rate) {
+func (e *evidence) count(lost chances, by counting, harm func(time.Duration) float64) rate {
+	return e.rate(func(r *record, c *course) tally { return r.count(c, lost, by, harm) })
+}
+
+// rate combines the tallies of all recordings.
+func (e *evidence) rate(tallyOf func(*record, *course) tally) (r rate) {
 	for i := range e.records {
 		rec := &e.records[i]
-		most := rec.count(rec.most, lost, by, harm)
+		most := tallyOf(rec, rec.most)
 		least := most
 		if rec.least != rec.most {
-			least = rec.count(rec.least, lost, by, harm)
+			least = tallyOf(rec, rec.least)
 		}
 		if e.exact {
 			r.exact += most.sum

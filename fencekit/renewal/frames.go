@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/frame"
 	notes "fence/fencekit/frame/evidence"
 	"fence/fencekit/interval"
+	"fence/internal/arith"
 	"fence/internal/colname"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -123,7 +124,7 @@ func (a *Advice) KnowsStepDowns() bool {
 
 // ByLength returns what leases of other lengths come to, up to beyond the longest stretch: rows for a chart. The series "stale writes"
 // has today's other settings in proportion, "as proposed" has the proposed ones if they differ from that, and the longest pause is a
-// series of its own that goes straight up.
+// series of its own that goes straight up. For a lease that is never renewed, that is [Advice.LongestTotal] if it is set.
 func (a *Advice) ByLength() (frame.Frame, error) {
 	type row struct {
 		series string
@@ -145,10 +146,14 @@ func (a *Advice) ByLength() (frame.Frame, error) {
 	if l := a.Proposed; l != nil && l.second() != nil && *l.second() > roundUp(*a.Lease.scaled(l.Lasts).second(), l.step()) {
 		add("as proposed", l, a.Options[len(a.Options)-1])
 	}
-	if a.pauses.records != nil && a.Longest != never {
+	mark, paused := "longest pause, ", a.Longest
+	if a.Lease.Retry == 0 && a.LongestTotal > 0 {
+		mark, paused = "longest total of pauses, ", a.LongestTotal
+	}
+	if a.pauses.records != nil && paused != never {
 		for _, end := range []float64{0, top} {
 			at, none := interval.Interval{Estimate: end, Low: end, High: end}, math.NaN()
-			rows = append(rows, row{"longest pause, " + Span(a.Longest), a.Longest,
+			rows = append(rows, row{mark + Span(paused), paused,
 				Option{Stale: at, Lost: interval.Interval{Estimate: none, Low: none, High: none}}})
 		}
 	}
@@ -184,6 +189,9 @@ func (a *Advice) otherLengths(like *Lease) (all []*Lease) {
 		beyond(a.Proposed.Lasts)
 	}
 	beyond(a.Longest)
+	if a.Lease.Retry == 0 && a.LongestTotal > 0 {
+		beyond(arith.Plus(a.Lease.longestFit(a.lengths), a.LongestTotal))
+	}
 	beyond(a.outages.longest.lasts)
 	for i := range time.Duration(steps) {
 		lengths = append(lengths, (reach / steps * (i + 1)).Round(100*time.Millisecond))

@@ -193,8 +193,11 @@ func (l *Lease) outlives(m *moment) time.Duration {
 // needs is how long a pause must be for another replica to get the lease while the holder is paused or still at work. It is not
 // above 0 where the section is too long by itself.
 func (l *Lease) needs(m *moment) time.Duration {
-	return min(max(l.outlives(m), m.taken-m.rest), m.limit-m.section)
+	return min(l.needsAtOnce(m), m.limit-m.section)
 }
+
+// needsAtOnce is like needs, but ignores the limit on sections.
+func (l *Lease) needsAtOnce(m *moment) time.Duration { return max(l.outlives(m), m.taken-m.rest) }
 
 // meanwhile is how long a pause must be for another replica to get the lease before it is over.
 func (m *moment) meanwhile() time.Duration { return min(m.taken, m.limit-(m.section-m.rest)) }

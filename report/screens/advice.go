@@ -87,6 +87,9 @@ func adviceEvidence(a *renewal.Advice) string {
 	switch {
 	case a.Pauses == 0 || a.Outages != nil || !a.Lease.Work.IsZero():
 		return a.Assessment.Settings
+	case a.LongestTotal > 0 && a.LongestTotal != recordings.Unbounded:
+		return fmt.Sprintf("%s of up to %s in %s, or %s within one job", pauses, renewal.Span(a.LongestPause),
+			renewal.Span(a.Over), renewal.Span(a.LongestTotal))
 	case renewal.Span(a.Longest) != renewal.Span(a.LongestPause):
 		return fmt.Sprintf("%s of up to %s in %s, or %s counting stalls and pauses in a row", pauses,
 			renewal.Span(a.LongestPause), renewal.Span(a.Over), renewal.Span(a.Longest))

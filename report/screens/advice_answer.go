@@ -102,6 +102,8 @@ func noLossAnswer(a *renewal.Advice) (answer, doubt string) {
 	what, short := "nothing recorded", "is short"
 	switch {
 	case !a.Lease.Work.IsZero():
+	case hasPauses && a.Outages == nil && a.Lease.Retry == 0:
+		what, short = "no recorded series of pauses", "covers only "+renewal.Span(a.Over)
 	case hasPauses && a.Outages == nil:
 		what, short = "no recorded pause", "covers only "+renewal.Span(a.Over)
 	case !hasPauses:
