@@ -53,6 +53,9 @@ func (r Replay) Span() time.Duration { return r.source.timed.span }
 // Rate returns the number of pauses per second of running time.
 func (r Replay) Rate() float64 { return float64(len(r.source.Durations)) / r.Running().Seconds() }
 
+// Stopped returns the total length of the recorded pauses in nanoseconds. It is a float, because it may overflow.
+func (r Replay) Stopped() float64 { return r.source.summary.logged }
+
 // Instant returns the instant at which the i-th pause begins.
 func (r Replay) Instant(i int) time.Duration { return r.source.timed.at[i] }
 

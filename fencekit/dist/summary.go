@@ -12,6 +12,7 @@ type summary struct {
 	lengths     []time.Duration // those that independent draws take
 	least, most time.Duration
 	sum         float64
+	logged      float64 // the sum of the lengths before merging
 
 	sortOnce sync.Once
 	sorted   []time.Duration
@@ -32,6 +33,9 @@ func (s *Source) summarize() *Source {
 	s.summary = &summary{lengths: lengths, least: slices.Min(lengths), most: slices.Max(lengths)}
 	for _, d := range lengths {
 		s.summary.sum += float64(d)
+	}
+	for _, d := range s.Durations {
+		s.summary.logged += float64(d)
 	}
 	return s
 }

@@ -106,7 +106,7 @@ var Family = protocol.Family{
 	},
 
 	Question: costQuestion, Teaching: teaching,
-	Leadership: leadership.Offices, Defaults: watchFaults,
+	Leadership: leadership.Offices[protocol.Setting](), Defaults: watchFaults,
 }
 
 func init() { Family.Register() }

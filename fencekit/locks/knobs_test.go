@@ -135,7 +135,8 @@ func TestPausesFromAGCLog(t *testing.T) {
 	if err := os.WriteFile("gc.log", []byte("[30.0s][info][gc] GC(0) Pause Full (System.gc()) 24M->4M(256M) 23000.000ms\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if got := first(run(t, "plain", 1, 1, "start=0s delay=0s pause=file(gc.log)"), trace.KindEnd, "P1"); got != 27*time.Second {
+	l := run(t, "plain", 1, 1, "start=0s delay=0s pause=file(gc.log) pause-at=1s")
+	if got := first(l, trace.KindEnd, "P1"); got != 27*time.Second {
 		t.Errorf("4s of work and a pause of 23s end at %v", got)
 	}
 }

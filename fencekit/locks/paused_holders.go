@@ -55,7 +55,7 @@ func isCausedByPause(l *trace.Log, first, second int) bool {
 	if i := slices.IndexFunc(l.Events[second:], ends); i >= 0 {
 		to = l.Events[second+i].At
 	}
-	lease := nodeKnobs{l.Events[first].Actor, loggedSetting(l).Knobs}.mean("lease")
+	lease := nodeKnobs{l.Events[first].Actor, *loggedSetting(l)}.mean("lease")
 	var paused time.Duration
 	for _, e := range l.Events[:second] {
 		if e.Kind != trace.KindPause || !isHolder(e) {

@@ -45,7 +45,7 @@ func (o *outbox) answer(env *sim.Env, r reply) {
 // recycle returns a reply that has been handled, and its request unless a server may keep that.
 // TestNoNodeKeepsARecycledMessage searches the nodes for references to either.
 func (c *client) recycle(r *reply, awaited bool) {
-	if c.journal == nil || c.world.hasScript || c.duplicateP > 0 || c.servers > 1 { // it is logged, or has copies
+	if c.journal == nil || c.world.script != "" || c.duplicateP > 0 || c.servers > 1 { // it is logged, or has copies
 		return
 	}
 	var isFinished bool

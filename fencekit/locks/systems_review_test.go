@@ -77,7 +77,7 @@ func TestShorterLeasesBreakNoRule(t *testing.T) {
 
 func TestIndependentTimingsAreReviewed(t *testing.T) {
 	review := func(name, knobs string) string {
-		texts := reviewTimings(frame.Must(Family.Algorithm(name)), evaluated(t, name, knobs))
+		texts := reviewTimings(frame.Must(Family.Algorithm(name)), protocol.Setting{Knobs: evaluated(t, name, knobs)})
 		return strings.Join(sliceutil.Map(evidence.AsCaveats(texts...), evidence.Caveat.String), "\n")
 	}
 	for _, a := range Family.Algorithms {

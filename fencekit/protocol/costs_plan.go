@@ -34,6 +34,7 @@ func (f *Family) planned(o *CostOptions) ([]cost, error) {
 	if len(o.Settings) == 0 {
 		return nil, pkg.Errorf("%s: no settings given: need at least one", f.Name)
 	}
+	o.Settings = withFiles(o.Settings)
 	names := o.Algorithms
 	if names == nil {
 		names, _ = f.Suited(nil, o.Settings)
@@ -53,8 +54,9 @@ func (f *Family) planned(o *CostOptions) ([]cost, error) {
 				return nil, err
 			}
 			s, _ := f.settle(a, given)
-			rows = append(rows, cost{index: len(rows), algorithm: a, given: given, setting: s,
-				judged: o.Judged || o.EachRun, recordings: s.recordings()})
+			row := cost{index: len(rows), algorithm: a, given: given, setting: s, judged: o.Judged || o.EachRun}
+			f.listRecordings(&row)
+			rows = append(rows, row)
 		}
 	}
 	return rows, nil
@@ -68,6 +70,7 @@ func (f *Family) Suited(algorithms []string, settings []Setting) (suited []strin
 		right := sliceutil.Where(f.Algorithms, func(a Algorithm) bool { return !a.Twin })
 		algorithms = sliceutil.Map(right, func(a Algorithm) string { return a.Name })
 	}
+	settings = withFiles(settings)
 	var skipped, reasons []string
 	for _, name := range algorithms {
 		if err := f.whyUnsuited(name, settings); err != nil {

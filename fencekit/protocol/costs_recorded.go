@@ -1,6 +1,7 @@
 package protocol
 
 import (
+	"cmp"
 	"maps"
 	"math"
 	"slices"
@@ -10,7 +11,6 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/internal/recorded"
-	"fence/fencekit/recordings"
 	"fence/internal/input/duration"
 	"fence/internal/sliceutil"
 )
@@ -26,16 +26,47 @@ func (s Setting) Resampled(d dist.Dist) dist.Dist {
 	return s.extra.Change(d)
 }
 
-// recordings returns the recordings that the knobs of a setting name.
-func (s Setting) recordings() (uses []recorded.Use) {
-	for _, name := range slices.Sorted(maps.Keys(s.Knobs)) {
-		if !strings.Contains(s.Knobs[name], "file(") {
+// ResampledRated is like [Setting.Resampled] for a recording that also says how often its faults come. It returns that
+// rate too, per second of running time.
+func (s Setting) ResampledRated(d dist.Dist) (dist.Dist, float64) {
+	if s.extra == nil {
+		return d, d.Rate()
+	}
+	return s.extra.ChangeRated(d)
+}
+
+// valueAt returns the value of a knob at a process, which is a prefix such as "P1." or "" for all.
+func (s Setting) valueAt(process, knob string) string {
+	return cmp.Or(s.Knobs[process+knob], s.Knobs[knob])
+}
+
+// hasRecordedTimes reports whether the recording that a knob such as P1.pause names also says when its faults come.
+func (s Setting) hasRecordedTimes(key string) bool {
+	process, knob := splitKey(key)
+	isAsked := s.valueAt(process, knob+"-every") == recorded.Times || s.valueAt(process, knob+"-at") == recorded.Times
+	return isAsked && NamesFile(s.Knobs[key])
+}
+
+// hasRecordedFaults is like hasRecordedTimes for any process, and for a key of recurringFaults such as "pauses".
+func (s Setting) hasRecordedFaults(plural string) bool {
+	every, isFault := recurringFaults[plural]
+	return isFault && slices.ContainsFunc(slices.Sorted(maps.Keys(s.Knobs)), func(key string) bool {
+		_, knob := splitKey(key)
+		return knob+"-every" == every && s.hasRecordedTimes(key)
+	})
+}
+
+// listRecordings stores in a row the recordings that its knobs name.
+func (f *Family) listRecordings(row *cost) {
+	s := row.setting
+	for _, key := range slices.Sorted(maps.Keys(s.Knobs)) {
+		if !NamesFile(s.Knobs[key]) {
 			continue
 		}
-		d, _ := s.Dist(name) // a knob that is no distribution has no recordings
-		knob := name[strings.IndexByte(name, '.')+1:]
-		for _, r := range d.Recordings() {
-			u := recorded.Use{Recording: r, Noun: "value", Lease: slices.Max(r.Durations)}
+		d, _ := s.Dist(key) // a knob that is no distribution has no recordings
+		_, knob := splitKey(key)
+		for _, source := range d.Sources() {
+			u := recorded.Use{Recording: source.Recording, Noun: "value", Lease: d.Max()}
 			if lease, _ := duration.Parse(s.Knobs["lease"]); lease > 0 { // not every family has one
 				u.Lease = lease
 			}
@@ -43,30 +74,51 @@ func (s Setting) recordings() (uses []recorded.Use) {
 				u.Noun = knob
 			}
 			u.Harmful = 3 * min(u.Lease, math.MaxInt64/3) // the lease ends, and a rival takes the lock and writes
-			if !strings.HasSuffix(knob, "-every") {
-				u.Share = s.probedShare(name, knob, u.Harmful)
+			switch {
+			case strings.HasSuffix(knob, "-every"): // it is no fault
+			case s.hasRecordedTimes(key) && f.Leadership.Exposure != nil:
+				var runs int
+				u.Share, runs = f.planRatedProbe(s, d.Rate(), u.Harmful)
+				u.IsReplayed = !d.Replay().IsZero()
+				row.probeRuns = max(row.probeRuns, runs)
+			default:
+				u.Share = s.probedShare(key, u.Harmful)
 			}
-			uses = append(uses, u)
+			if source.Merged != nil { // the share is one of the merged values
+				u.Share *= float64(len(source.Merged.Durations)) / float64(len(source.Durations))
+			}
+			row.recordings = append(row.recordings, u)
 		}
 	}
-	return uses
 }
 
-// probedShare returns the share of a knob's values that a probe replaces. In a long run, those take a tenth of the time.
-// A knob X is drawn once in X-every. Without such a knob, it is taken to be drawn once a second, as the delay of a write
-// is by default.
-func (s Setting) probedShare(name, knob string, harmful time.Duration) float64 {
-	const tenth = 0.1
+// probedPart is the part of the holds, or of the time of a long run, that a probe's values take.
+const probedPart = 0.1
+
+// probedShare returns the share of a knob's values that a probe replaces. A knob X is drawn once per hold or, in a long
+// run, once in X-every. Without such a knob, it is taken to be drawn once a second, as the delay of a write is by
+// default.
+func (s Setting) probedShare(key string, harmful time.Duration) float64 {
 	if lead, _ := duration.Parse(s.Knobs["lead"]); lead == 0 {
-		return tenth
+		return probedPart
 	}
+	process, knob := splitKey(key)
+	every := strings.Replace(knob, "downtime", "crash", 1) + "-every"
 	period := time.Second
-	for _, every := range []string{strings.Replace(knob, "downtime", "crash", 1) + "-every", name + "-every"} {
-		if d, err := recordings.Parse(s.Knobs[every]); err == nil && !d.IsShare() && d.Mean() > 0 {
-			period = d.Mean()
-		}
+	if d, err := s.ParseDist(every, s.valueAt(process, every)); err == nil && !d.IsShare() && d.Mean() > 0 {
+		period = d.Mean()
 	}
-	return tenth * period.Seconds() / harmful.Seconds()
+	return probedPart * period.Seconds() / harmful.Seconds()
+}
+
+// planRatedProbe is like probedShare for faults that come at their recorded rate. It also returns how many runs meet a
+// few of the probe's values. If the faults are rare, the usual number would meet none, and so show no effect.
+func (f *Family) planRatedProbe(s Setting, rate float64, harmful time.Duration) (share float64, runs int) {
+	const enoughValues = 5
+	hold, total := f.Leadership.Exposure(s)
+	share = min(probedPart/(rate*cmp.Or(hold, harmful).Seconds()), 0.5)
+	valuesPerRun := share * rate * total.Seconds()
+	return share, int(min(math.Ceil(enoughValues/valuesPerRun), math.MaxInt32))
 }
 
 // withRecordingErrors makes the intervals of a table include the sampling error of its rows' recordings. settingOf has
@@ -87,7 +139,9 @@ func withRecordingErrors(table frame.Frame, rows []cost, settingOf []int, o Cost
 		extra.Seed, extra.Runs, extra.Progress = o.Seed+uint64(run.First), run.Trials, nil
 		return measure(changed, extra)
 	}
-	return recorded.NewPlan(uses, o.Runs, 1, 2).WidenTable(table, o.Runs, tableOf, func(c frame.Column, row int) bool {
+	probeRuns := slices.Max(sliceutil.Map(rows, func(r cost) int { return r.probeRuns }))
+	plan := recorded.NewPlan(uses, o.Runs, 1, max(2, min(probeRuns, o.Runs/4)))
+	return plan.WidenTable(table, o.Runs, tableOf, func(c frame.Column, row int) bool {
 		r := rows[settingOf[row]]
 		return r.recordings != nil ||
 			c.Role().Kind == frame.RoleDifference && r.baseline != nil && r.baseline.recordings != nil

@@ -33,7 +33,7 @@ func (m measurement) warmUp(ctx context.Context, row *cost) error {
 	if row.setting.extra != nil { // it has the warm-up of its row
 		return nil
 	}
-	enough := reader.LongestWarmUp(row.setting.N, row.setting.Knobs)
+	enough := reader.LongestWarmUp(row.setting)
 	if enough == 0 {
 		return nil
 	}

@@ -21,6 +21,9 @@ func (f *Family) newPlan(algorithm string, s Setting) (*plan, error) {
 	if err != nil {
 		return nil, err
 	}
+	if s.files == nil {
+		s = withFiles([]Setting{s})[0]
+	}
 	s, x, err := f.settleExpressions(a, s)
 	if err != nil {
 		return nil, err

@@ -40,6 +40,7 @@ func (f *Family) UnusedKnobs(ctx context.Context, o CostOptions) []string {
 // findUnused returns, for each knob without effect, why it has none.
 func (f *Family) findUnused(ctx context.Context, o CostOptions) map[string]string {
 	s := knobCheck{f: f, runs: o.Runs, seed: max(o.Seed, 1), reasons: map[string][]string{}, chosen: map[string]bool{}}
+	o.Settings = withFiles(o.Settings)
 	for _, setting := range o.Settings {
 		for _, knob := range slices.Sorted(maps.Keys(setting.Knobs)) {
 			s.reasons[knob] = nil
@@ -80,6 +81,7 @@ func (f *Family) evaluateKnobs(algorithm string, s Setting) (*Algorithm, Setting
 		return nil, s, err
 	}
 	_, evaluated, _ := f.Logged(config.Header) // the family has just written the header
+	evaluated.files = s.files
 	a, err := f.Algorithm(algorithm)
 	return a, evaluated, err
 }

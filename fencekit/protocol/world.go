@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"fence/fencekit/dist"
-	"fence/fencekit/recordings"
 	"fence/fencekit/sim"
 	"fence/internal/input/duration"
 	"fence/internal/lazyregexp"
@@ -31,7 +30,7 @@ var worldKnobs = []Knob{
 
 // Dist returns the value of a knob that is a distribution of durations.
 func (s Setting) Dist(knob string) (dist.Dist, error) {
-	d, err := recordings.ParserFor(knob, recordings.Open).Parse(s.Text(knob))
+	d, err := s.ParseDist(knob, s.Text(knob))
 	if err == nil && d.IsShare() {
 		err = fmt.Errorf("%s: must be a duration with a unit", s.Text(knob))
 	}
@@ -39,6 +38,13 @@ func (s Setting) Dist(knob string) (dist.Dist, error) {
 		return d, fmt.Errorf("%s = %w", knob, err)
 	}
 	return s.Resampled(d), nil
+}
+
+// ParseDist parses a text as a value of a knob, with the recordings that the setting has read. Unlike [Setting.Dist],
+// it accepts shares, and leaves it to the caller to apply [Setting.Resampled].
+func (s Setting) ParseDist(knob, text string) (dist.Dist, error) {
+	_, knob = splitKey(knob)
+	return s.files.parse(knobValue{knob, text})
 }
 
 // world returns the network, clocks and faults that every family has.

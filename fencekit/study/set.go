@@ -110,11 +110,11 @@ func (m Model) idleInLeaseModel(words []string) (names []string) {
 }
 
 // idleInFamily is like idleInLeaseModel for a family that has the model's parameters and functions.
-func (m Model) idleInFamily(f *protocol.Family, words []string) (names []string) {
+func (m Model) idleInFamily(f *protocol.Family, words []string, files *protocol.FileReader) (names []string) {
 	if all, each, _ := sweepspec.SplitSeeds(words); all != nil {
 		words = each[0]
 	}
-	if c, err := sweepspec.ReadCosts(f, m.foldParams(words), sweepcache.For().Open); err == nil {
+	if c, err := sweepspec.ReadCosts(f, m.foldParams(words), files); err == nil {
 		catchFailure(func() { names = f.UnusedKnobs(context.Background(), c.Options) })
 	}
 	return names

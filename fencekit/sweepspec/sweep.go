@@ -226,7 +226,8 @@ type Costs struct {
 	Varied  []string // the knobs with several values
 	Set     []string // the others, each as its name and its value
 	Remarks []string // which algorithms are skipped
-	Assumed []string // what was assumed in reading files
+	Files   []string // the names of the files that the settings depend on
+	Assumed []string // what was assumed in reading them
 }
 
 // CostsNames returns the names that [ReadCosts] accepts for a family.
@@ -236,8 +237,8 @@ func CostsNames(f *protocol.Family) []string {
 }
 
 // ReadCosts reads the arguments of a sweep of a family. Each is a knob, or a flag of fence costs without its dashes.
-// Every file that the sweep depends on is opened by open.
-func ReadCosts(f *protocol.Family, texts []string, open fencekit.Opener) (c Costs, err error) {
+// The settings of the result hold the recordings that files has read for them.
+func ReadCosts(f *protocol.Family, texts []string, files *protocol.FileReader) (c Costs, err error) {
 	words, err := parseWords(texts, CostsNames(f), map[string]string{"algorithms": "algorithm"})
 	if err != nil {
 		return c, err
@@ -286,10 +287,11 @@ func ReadCosts(f *protocol.Family, texts []string, open fencekit.Opener) (c Cost
 		}
 	}
 	for _, w := range set {
-		if err := c.read(w, open); err != nil {
+		if err := c.read(w); err != nil {
 			return c, err
 		}
 	}
+	c.Files, c.Assumed = files.Read(o.Settings)
 	if !named {
 		var remark string
 		if o.Algorithms, remark = f.Suited(o.Algorithms, o.Settings); remark != "" {
@@ -317,7 +319,7 @@ func SetRows(o *protocol.CostOptions, rows string) error {
 const Runs = 20
 
 // read combines every setting with each value of a knob.
-func (c *Costs) read(w word, open fencekit.Opener) error {
+func (c *Costs) read(w word) error {
 	values, err := ParseKnob(w.name, w.list)
 	if err := errors.Join(err, checkDistinct(w.name, values)); err != nil {
 		return err
@@ -325,9 +327,6 @@ func (c *Costs) read(w word, open fencekit.Opener) error {
 	if len(values) > fencekit.MaxGrid/len(c.Options.Settings) {
 		return fmt.Errorf("too many combinations (%d × %d): the limit is %d",
 			len(c.Options.Settings), len(values), fencekit.MaxGrid)
-	}
-	for _, value := range values {
-		c.Assumed = append(c.Assumed, ReadFiles(w.name, value, open)...)
 	}
 	if len(values) > 1 {
 		c.Varied = append(c.Varied, w.name)

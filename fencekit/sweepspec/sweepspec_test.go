@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"fence/fencekit/election"
+	"fence/fencekit/protocol"
 )
 
 func ExampleParseAxis() {
@@ -84,7 +85,7 @@ func FuzzWords(f *testing.F) {
 		if g, err := ReadGrid(words, noFile); err == nil && (len(g.Combinations) == 0 || g.Combinations[0].Validate() != nil) {
 			t.Errorf("%q is accepted, and cannot be run", text)
 		}
-		if c, err := ReadCosts(&election.Family, words, noFile); err == nil && len(c.Options.Settings)*len(c.Options.Algorithms)*c.Options.Runs == 0 {
+		if c, err := ReadCosts(&election.Family, words, protocol.NewFileReader(noFile)); err == nil && len(c.Options.Settings)*len(c.Options.Algorithms)*c.Options.Runs == 0 {
 			t.Errorf("%q is accepted, and has no run", text)
 		}
 	})

@@ -10,8 +10,10 @@ import (
 
 // In an election and in consensus, a process leads while it is inside the span "leader".
 
-// Offices reads such logs.
-var Offices = Reader{Leader: inOffice, Downtime: Downtime}
+// Offices returns the reader of such logs.
+func Offices[Setting any]() Reader[Setting] {
+	return Reader[Setting]{Leader: inOffice, Downtime: Downtime}
+}
 
 // TakesOffice reports whether an event makes its actor the leader.
 func TakesOffice(e trace.Event) bool { return e.Kind == trace.KindBegin && e.First("span") == Leader }

@@ -62,6 +62,14 @@ func (e *Entry) Open(name string) (io.ReadCloser, error) {
 	return file, nil
 }
 
+// DependOn says that the result depends on some files that another entry has opened, as they were then.
+func (e *Entry) DependOn(opener *Entry, names []string) {
+	for _, name := range names {
+		e.files[name] = opener.files[name]
+		e.unsure = e.unsure || e.files[name] == digest{}
+	}
+}
+
 // A File identifies the contents that an input file had.
 type File struct {
 	Name   string
