@@ -24,6 +24,18 @@ func (c *cause) incidents(harm func(time.Duration) float64) rate {
 	if c.summed == nil {
 		return c.count(c.lost, byIncidents, harm)
 	}
+	return c.summedRate(func(l loss) float64 { return harm(l.total) })
+}
+
+// incidentsWith returns the rate of the incidents in which something follows a loss, given its chance after each.
+func (c *cause) incidentsWith(chance func(time.Duration) float64) rate {
+	if c.summed == nil { // an incident loses the lease once
+		return c.incidents(chance)
+	}
+	return c.summedRate(func(l loss) float64 { return l.anyOf(chance(l.total)) })
+}
+
+func (c *cause) summedRate(harm func(loss) float64) rate {
 	return c.rate(func(r *record, of *course) tally { return r.tallyLosses(c.summed[of], harm) })
 }
 
@@ -143,7 +155,7 @@ func (t *trial) late(c *cause, both chances, sent func(time.Duration) float64) r
 	if len(both) == 0 {
 		return rate{}
 	}
-	r := c.incidents(func(d time.Duration) float64 { return c.share(both, d) * sent(d) })
+	r := c.incidentsWith(func(d time.Duration) float64 { return c.share(both, d) * sent(d) })
 	r.heaviest *= sent(Year) // a longer pause is likelier to have a write fall due
 	return r
 }

@@ -24,6 +24,7 @@ type pauseTotals interface {
 type loss struct {
 	count     float64       // of such parts in the recording
 	incidents float64       // expected of each
+	repeats   float64       // the lost sections of an incident after its first, on average
 	influence float64       // by how many incidents one more such part would raise the estimate
 	total     time.Duration // the mean total of the pauses in a section that it loses
 }
@@ -127,10 +128,19 @@ func (t *trial) bySections(lengths []length) {
 	}
 }
 
-// tallyLosses adds up losses. The function harm gives the harm that a total of pauses does if it loses the lease.
-func (r *record) tallyLosses(all []loss, harm func(time.Duration) float64) (t tally) {
+// anyOf returns the chance that something follows any lost section of an incident, given its chance for each.
+func (l loss) anyOf(chance float64) float64 {
+	if l.repeats == 0 {
+		return chance
+	}
+	whole, part := math.Modf(l.repeats)
+	return 1 - float64(math.Pow(1-chance, 1+whole)*(1-float64(part*chance)))
+}
+
+// tallyLosses adds up losses, each weighted by the harm of one of its incidents.
+func (r *record) tallyLosses(all []loss, harm func(loss) float64) (t tally) {
 	for _, l := range all {
-		share := harm(l.total)
+		share := harm(l)
 		if share == 0 || l.incidents == 0 {
 			continue
 		}

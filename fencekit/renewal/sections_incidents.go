@@ -36,11 +36,14 @@ func (t *timeline) countIncidents(limit *sectionLimit, batches []*batch) {
 		r.run(busy, counts)
 	}
 	for i, b := range busy {
-		switch c := counts[i]; {
-		case c.incidents == c.sections:
-		case b.sections >= 2: // the replay is precise, and counts a certain incident as exactly one
+		c := counts[i]
+		if c.incidents == c.sections {
+			continue
+		}
+		b.repeats = float64(c.sections)/float64(max(1, c.incidents)) - 1
+		if b.sections >= 2 { // the replay is precise, and counts a certain incident as exactly one
 			b.incidents = float64(c.incidents) / float64(replays)
-		default:
+		} else {
 			b.incidents = b.sections * float64(c.incidents) / float64(c.sections)
 		}
 	}

@@ -230,13 +230,20 @@ func TestIntervalsOfTotalsCoverTheTruth(t *testing.T) {
 func storm() []recordings.Stops { return year(300*time.Millisecond, times(40, 2*second)...) }
 
 func TestAStormLosesALeaseThatIsNeverRenewed(t *testing.T) {
-	q := Question{Stops: storm(), Target: 4}
+	q := Question{Stops: storm(), Target: 4, Margin: 3 * second}
 	a := roughAdvice(t, "redlock", q)
 	if got := a.Options[0].Lost.Estimate; got != 1 || a.LongestTotal != 14*second || a.Deciding != 1 {
 		t.Errorf("got %v losses from %d incidents, and a total of %v", got, a.Deciding, a.LongestTotal)
 	}
 	if a.Proposed == nil || a.Proposed.Lasts != 16*second {
 		t.Fatalf("proposed %+v, want 16 s for 2 s of work and seven pauses", a.Proposed)
+	}
+	checked := a.Options[1].Stale.Estimate // five or six jobs are lost, and each can have a write in flight
+	if checked < 0.17 || checked > 0.22 {
+		t.Errorf("with a check, got stale writes %v times, want about 0.2", checked)
+	}
+	if margin := a.Options[2].Stale; margin.Estimate != 0 || margin.High == 0 {
+		t.Errorf("with a margin above every pause, got stale writes %v times, want none seen", margin)
 	}
 	isPause := func(r Risk) bool { return r.Name == "pause" }
 	if !slices.ContainsFunc(a.Assessment.Rows[0], isPause) {

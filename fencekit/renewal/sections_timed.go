@@ -94,6 +94,7 @@ type batch struct {
 	expectation
 	first, last int     // the first pauses of the sections that can be lost lie in this range
 	incidents   float64 // to which the lost sections amount
+	repeats     float64 // see [loss]
 }
 
 // batchLength returns an hour, or less for a recording that is shorter than a day. It spans several sections.
@@ -114,7 +115,8 @@ func (t *timeline) losses(limit *sectionLimit) []loss {
 	t.countIncidents(limit, inOrder)
 	t.addSessionLosses(limit.session, length, batches)
 	return sliceutil.Map(slices.Sorted(maps.Keys(batches)), func(start time.Duration) loss {
-		return loss{count: 1, incidents: batches[start].incidents, total: batches[start].mean()}
+		b := batches[start]
+		return loss{count: 1, incidents: b.incidents, repeats: b.repeats, total: b.mean()}
 	})
 }
 
