@@ -19,7 +19,7 @@ func (t *sheet) gauge(c *column, out *Table) {
 	mayOverlap := !t.Pauses && !c.called("pause pauses gc") && c.called(requestWords+" duration took delay work job")
 	switch {
 	case named && (step > 0 || repeats), !named && !mayOverlap && cannotFit(c.durations, out.Stamps):
-	case t.Pauses && step > 0 && len(held) > 1 && len(held) < len(c.durations)-1:
+	case t.Pauses && step > 0 && len(held) > 1 && len(held) < len(c.durations)-1 && !hasBurst(out.Stamps.At, step):
 		t.note("the rows come every %v and several repeat the one before, but each counts as a pause; if they are samples of a gauge, put "+
 			"the word gauge into the name of column %s", step, listed(c))
 		return
@@ -32,6 +32,18 @@ func (t *sheet) gauge(c *column, out *Table) {
 	out.Durations, out.Stamps, out.Sampled = held, Stamps{}, time.Duration(len(c.durations))*step
 	t.note("column %s is a sampled gauge, so consecutive equal values count once, which leaves %d of %d; a gauge "+
 		"shows only one duration per window, whereas a log has them all", listed(c), len(held), len(c.durations))
+}
+
+// hasBurst reports whether three rows in a row come sooner than the usual step. The samples of a gauge never do,
+// although a restart can make one step short.
+func hasBurst(at []time.Duration, step time.Duration) bool {
+	isShort := func(i int) bool { return (at[i] - at[i-1]).Abs() < step-step/10 }
+	for i := 2; i < len(at); i++ {
+		if isShort(i-1) && isShort(i) {
+			return true
+		}
+	}
+	return false
 }
 
 // cannotFit reports whether equal durations in a row are longer than the time between their stamps.
