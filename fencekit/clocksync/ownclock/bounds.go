@@ -43,9 +43,8 @@ type stretch struct {
 
 // A solver narrows the bounds of one machine's points, in time linear in their number.
 type solver struct {
-	drift      float64 // how far the offset may move in a unit of time
-	resolution float64
-	ordered    bool // the points are in the order in which they happened; in a trace they are only nearly so
+	drift   float64 // how far the offset may move in a unit of time
+	ordered bool    // the points are in the order in which they happened; in a trace they are only nearly so
 }
 
 // slack is how far the offset can drift between two points.
@@ -69,7 +68,7 @@ func (s solver) fellBack(a, b *point) float64 {
 	if !s.ordered {
 		return 0
 	}
-	return min(0, b.own-a.own+s.resolution)
+	return min(0, b.own-a.own+float64(b.machine.resolution))
 }
 
 // conflict finds the first point that contradicts an earlier one, and the last such earlier one. The clock jumped between them.

@@ -22,16 +22,17 @@ type Assumptions struct {
 	Reference string
 	// Drift is how fast a clock may gain or lose against the reference, in ppm. What is faster counts as jumps.
 	Drift float64
-	// Resolution is the tick of the timestamps. Default: the largest power of ten, up to 1 ms, that divides them all.
+	// Resolution is the tick of the timestamps. By default, each actor's own timestamps show it.
 	Resolution time.Duration
 }
 
 // A machine is an actor with a clock of its own.
 type machine struct {
-	name      string
-	points    []*point
-	stretches []stretch
-	reached   bool
+	name       string
+	resolution time.Duration // of its timestamps
+	points     []*point
+	stretches  []stretch
+	reached    bool
 }
 
 // network is the messages of a log, by machine.
@@ -63,12 +64,12 @@ func OfMessages(l *trace.Log, a Assumptions) (Report, error) {
 	if l.IsUntimed() {
 		return Report{}, errors.New("the log has no timestamps; every event needs one to compare clocks")
 	}
-	a.Resolution = cmp.Or(a.Resolution, resolutionOf(l))
-	n := &network{solver: solver{a.Drift / 1e6, float64(a.Resolution), l.Header.Family != spans.Family}, log: l}
+	n := &network{solver: solver{drift: a.Drift / 1e6, ordered: l.Header.Family != spans.Family}, log: l}
 	if n.connect(); len(n.machines) == 0 {
 		return Report{}, errors.New("no message goes from one process to another; " +
 			"the log needs a send and a recv event with the same msg")
 	}
+	n.setResolutions(a.Resolution)
 	if err := n.choose(a.Reference); err != nil {
 		return Report{}, err
 	}
@@ -77,16 +78,6 @@ func OfMessages(l *trace.Log, a Assumptions) (Report, error) {
 	}
 	n.spread()
 	return n.report(a)
-}
-
-func resolutionOf(l *trace.Log) time.Duration {
-	tick := time.Millisecond
-	for i := range l.Events {
-		for l.Events[i].Clock%tick != 0 {
-			tick /= 10
-		}
-	}
-	return tick
 }
 
 func (n *network) remark(format string, args ...any) {
@@ -176,10 +167,11 @@ func (n *network) spread() {
 // bound solves one machine. Messages with machines that are not solved yet give infinite bounds.
 func (n *network) bound(m *machine) {
 	for _, p := range m.points {
+		resolution := float64(max(m.resolution, p.peer.machine.resolution))
 		if p.receives {
-			p.high = p.own - p.peer.earliest() + n.resolution
+			p.high = p.own - p.peer.earliest() + resolution
 		} else {
-			p.low = p.own - p.peer.latest() - n.resolution
+			p.low = p.own - p.peer.latest() - resolution
 		}
 	}
 	if !n.ordered {

@@ -29,7 +29,7 @@ func (n *network) report(a Assumptions) (Report, error) {
 	}
 	caption := fmt.Sprintf("The offsets show how far each clock is ahead of %s's clock. "+
 		"They assume that clocks drift by at most %v ppm, and that timestamps are exact to %v. %s",
-		n.reference.name, a.Drift, a.Resolution, n.jumps(stretches))
+		n.reference.name, a.Drift, n.resolutions(), n.jumps(stretches))
 	r := Report{Title: "Clocks against " + n.reference.name, Bound: "range that the messages allow", Remarks: n.remarks}
 	return r.withTables(caption, n.samples(points, stretches), n.summary(stretches))
 }

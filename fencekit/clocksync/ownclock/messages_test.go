@@ -144,7 +144,7 @@ func TestBoundsAgainstEveryPair(t *testing.T) {
 	var points []*point
 	var raw []point
 	for i := range 200 {
-		p := point{own: float64(i) * 1000, low: -100 * random.Float64(), high: 100 * random.Float64()}
+		p := point{machine: &machine{}, own: float64(i) * 1000, low: -100 * random.Float64(), high: 100 * random.Float64()}
 		points, raw = append(points, &p), append(raw, p)
 	}
 	s.solve(points)

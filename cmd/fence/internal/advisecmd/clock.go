@@ -47,7 +47,7 @@ The table is a summary. CSV, JSON and pictures have every sample.`,
 	flags.Float64Var(&assumed.Drift, "drift", 200,
 		"message logs: how far a clock may drift from the reference, in `ppm`")
 	flags.DurationVar(&assumed.Resolution, "resolution", 0,
-		"message logs: the resolution of the timestamps (default: the unit of their last digit, at most 1ms)")
+		"message logs: the resolution of the timestamps (default: what each host's timestamps show)")
 	o := render.NewDrawableOutput(a, cmd, everySample)
 	in := runinput.Add(o, cmd)
 	in.TrustsStatus = true // else the very timestamps that are in doubt decide which calls had a reply
