@@ -221,7 +221,7 @@ func TestAdviceOnOutagesIsWhatRunsFind(t *testing.T) {
 	for _, name := range []string{"kubernetes", "patroni", "zookeeper"} {
 		p, n := system(name), int(seeds(100))
 		whole, each := daily(n, 1, p.Lasts, -time.Second)
-		advice := asItIs(renewal.Question{Lease: p.Lease, Outages: []recordings.Stops{whole}})
+		advice := asItIs(renewal.Question{Lease: p.Lease, Outages: []recordings.Stops{whole}, OutageKind: "hold"})
 		var steps wager
 		for seed, s := range each {
 			l := play(t, p, uint64(seed), serviceName, s, "timeout=10m")

@@ -49,6 +49,7 @@ type reading struct {
 	rotated     bool                 // the log lacks the start of its process
 	matched     bool                 // Name is a pattern
 	ofProcess   bool                 // the durations are pauses of a process
+	ofDisk      bool                 // the durations are those of fsyncs
 	mixed       bool                 // it has the lines of several processes that ran side by side
 	requests    bool                 // the durations are those of requests
 	slowRequest time.Duration        // the longest request that etcd has logged

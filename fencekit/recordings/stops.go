@@ -20,6 +20,8 @@ type Stops struct {
 	Over  time.Duration // the time observed, with the stops
 	Stops []Stop
 	Timed bool // each stop has its At, and they are in that order
+	// RequestsWait means that the stops are outages in which requests wait and do not fail, as in a slow fsync.
+	RequestsWait bool
 	// Doubt, unless it is empty, says why the recording may show too little: no figure from it is then an all-clear.
 	Doubt   string
 	Remarks []string // what was assumed, left out, or may be wrong
@@ -113,6 +115,7 @@ func (r *reading) stops() (Stops, error) {
 		return Stops{}, err
 	}
 	r.cautions()
+	s.RequestsWait = r.role == outages && r.format != nil && (r.ofDisk || r.ofProcess)
 	s.Doubt = r.doubt(&s)
 	r.compareSpans(&s)
 	s.Omitted, s.Remarks = r.omitted, r.allRemarks()

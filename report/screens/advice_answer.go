@@ -56,6 +56,9 @@ func lossAnswer(a *renewal.Advice) (answer, doubt string) {
 	case now.Lost.High > 5*now.Lost.Estimate, now.Lost.Estimate <= limit && now.Lost.High > limit:
 		doubt = "The estimate is rough: the lease may be lost up to " + ratetext.Often(now.Lost.High) + "."
 	}
+	if a.AssumesFailingRequests() {
+		doubt = strings.TrimSpace(doubt + " That assumes outages in which requests fail at once (--outage-kind).")
+	}
 	target := ""
 	if a.Target > 0 {
 		target = "; your target is " + ratetext.Often(a.Target)
@@ -113,7 +116,7 @@ func noLossAnswer(a *renewal.Advice) (answer, doubt string) {
 		what += " between renewals"
 	}
 	answer = headline(a, what+" is long enough to lose "+lease, what+" loses "+lease, what+" loses "+shortLease)
-	if a.Outages != nil && a.Lease.Retry > 0 && cmp.Or(a.OutageKind, "hold") == "hold" { // the other kind may lose it
+	if a.Outages != nil && a.Lease.Retry > 0 && a.RequestsWait() { // the other kind may lose it
 		answer = headline(a, what+" loses "+lease+", if requests wait", what+" loses "+shortLease+", if requests wait")
 	}
 	if high <= cmp.Or(a.Target, 1) {
