@@ -26,8 +26,8 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
+	"fence/internal/cputime"
 	"fence/test/bench/lanelogs"
-	"fence/test/bench/peers/internal/cputime"
 )
 
 func main() {

@@ -21,7 +21,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/nb"
 	"fence/fencekit/study"
-	"fence/test/bench/peers/internal/cputime"
+	"fence/internal/cputime"
 )
 
 func main() {

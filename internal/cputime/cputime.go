@@ -1,4 +1,4 @@
-// Package cputime times the Go side of the comparisons with other tools.
+// Package cputime measures CPU time, for benchmarks and the comparisons with other tools.
 package cputime
 
 import "time"
