@@ -13,11 +13,9 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
-	"fence/fencekit/frame/evidence"
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
 	"fence/internal/notebook/sweepcache"
-	"fence/internal/sliceutil"
 	"fence/internal/testenv"
 )
 
@@ -152,7 +150,7 @@ func TestIntervalsCoverWhatWasRecorded(t *testing.T) {
 	for _, name := range kinds {
 		k := recordedSweeps[name]
 		t.Run(name, func(t *testing.T) {
-			scores, falseAlarms := make([]recordedScore, len(recordingSizes)), 0
+			scores := make([]recordedScore, len(recordingSizes))
 			for _, pauses := range truePauses {
 				d, truth := dist.Must(dist.Parse(pauses)), k.truth(pauses)
 				for i, size := range recordingSizes {
@@ -162,11 +160,7 @@ func TestIntervalsCoverWhatWasRecorded(t *testing.T) {
 						tables = append(tables, k.sweep(seed, record(t, d.Draw, size, stream)))
 					}
 					scores[i].add(k, truth, tables)
-					falseAlarms += len(sliceutil.Where(tables, showsBursts))
 				}
-			}
-			if all := recordings * len(truePauses) * len(recordingSizes); falseAlarms > all/20 {
-				t.Errorf("%d of %d recordings of independent pauses seem to have bursts", falseAlarms, all)
 			}
 			for i, s := range scores {
 				report := t.Logf
@@ -180,44 +174,36 @@ func TestIntervalsCoverWhatWasRecorded(t *testing.T) {
 	}
 }
 
-// Long pauses come in runs of five on average, so a recording has far fewer independent ones than it seems to. One that
-// has hardly any cannot show that, so only those that show their bursts must cover.
+// Long pauses come in runs of five on average, so a recording has far fewer independent ones than it seems to. Its
+// order shows that even without times. A recording with hardly any long pauses cannot show it, so these are large.
 func TestIntervalsCoverBursts(t *testing.T) {
 	testenv.Slow(t)
 	t.Setenv(sweepcache.Env, "off")
 	short, long := dist.Must(dist.Parse("lognormal(50ms,0.8)")), dist.Must(dist.Parse("uniform(3s,20s)"))
 	k := recordedSweeps["plain"]
 	truth := k.truth(fmt.Sprintf("mix(0.98:%v,0.02:%v)", short, long))
-	for _, size := range recordingSizes[1:] {
-		var all, warned []frame.Frame
-		for seed := range 200 {
-			stream := dist.NewStream(uint64(seed), fmt.Sprint("bursts", size))
-			inBurst := stream.Float64() < 0.02
-			f := k.sweep(seed, record(t, func(s *dist.Stream) time.Duration {
-				if !inBurst {
-					inBurst = s.Float64() < 0.2*0.02/0.98
-					return short.Draw(s)
-				}
-				inBurst = s.Float64() < 0.8
-				return long.Draw(s)
-			}, size, stream))
-			all = append(all, f)
-			if showsBursts(f) {
-				warned = append(warned, f)
+	const size = 10_000
+	var all []frame.Frame
+	for seed := range 200 {
+		stream := dist.NewStream(uint64(seed), fmt.Sprint("bursts", size))
+		inBurst := stream.Float64() < 0.02
+		draw := func(s *dist.Stream) time.Duration {
+			if !inBurst {
+				inBurst = s.Float64() < 0.2*0.02/0.98
+				return short.Draw(s)
 			}
+			inBurst = s.Float64() < 0.8
+			return long.Draw(s)
 		}
-		var ofAll, ofWarned recordedScore
-		ofAll.add(k, truth, all)
-		ofWarned.add(k, truth, warned)
-		t.Logf("%d pauses: %.1f %% of rates covered, and %.1f %% in the %d recordings that show their bursts",
-			size, ofAll.percent(0), ofWarned.percent(0), len(warned))
-		if !(min(ofWarned.percent(0), ofWarned.percent(1)) >= 90) {
-			t.Error("too few intervals cover")
-		}
+		all = append(all, k.sweep(seed, record(t, draw, size, stream)))
+	}
+	var score recordedScore
+	score.add(k, truth, all)
+	t.Logf("%.1f %% of rates and %.1f %% of differences covered", score.percent(0), score.percent(1))
+	if !(min(score.percent(0), score.percent(1)) >= 90) {
+		t.Error("too few intervals cover")
 	}
 }
-
-func showsBursts(f frame.Frame) bool { return evidence.OfKind(f.Notes(), evidence.Bursts) != nil }
 
 // Two recordings of one process differ by chance alone, in their rate as well as in their lengths.
 func TestIntervalsCoverTheDifferenceOfTwoRecordings(t *testing.T) {
