@@ -16,8 +16,8 @@ import (
 type Axis struct {
 	Name   string   // the name of one of the Parameters, or seed
 	Values []string // each may be an expression, as for [Experiment.Set]
-	// Rated applies to an axis of the parameter pause. If it is true, a value that is a recording also sets
-	// pause-rate to its rate, and is an error without one.
+	// Rated applies to an axis of the parameter pause or step. If it is true, a value that is a recording also sets the
+	// rate of that fault; see [UseRecordedRate].
 	Rated bool
 }
 
@@ -113,14 +113,15 @@ func (x Axis) spread(experiments []Experiment) ([]Experiment, error) {
 	var errs []error
 	for _, e := range experiments {
 		seen := map[string]bool{}
-		rate := e.Params.PauseRate
+		before := e.Params
 		for _, text := range x.Values {
 			if err := e.assign(x.Name, text); err != nil {
 				errs = append(errs, err)
 			}
-			if x.Rated && x.Name == "pause" {
-				e.Params.PauseRate = rate
-				if err := UseRecordedRate(&e.Params); err != nil {
+			if x.Rated && RateParameters(x.Name) != nil {
+				e.Params.PauseRate = before.PauseRate
+				e.Params.StepEvery = before.StepEvery
+				if err := UseRecordedRate(&e.Params, x.Name); err != nil {
 					errs = append(errs, pkg.Errorf("%w", err))
 				}
 			}

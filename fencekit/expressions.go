@@ -260,13 +260,13 @@ func (e *Experiment) validateParams() error {
 	givesRate := e.gives("pause-p") || e.Params.IsFiled("pause-p") || e.Params.PauseP != published().PauseP ||
 		e.Params.PauseRate > 0
 	if e.lacksRate && !givesRate {
-		if err := UseRecordedRate(new(e.Params)); err != nil {
+		if err := UseRecordedRate(new(e.Params), "pause"); err != nil {
 			return pkg.Errorf("%w", err)
 		}
 	}
 	err := e.Params.Validate()
 	if err == nil {
-		return nil
+		return e.validateReplay()
 	}
 	var expressions []string
 	for _, name := range slices.Sorted(maps.Keys(e.bindings.templates)) {

@@ -47,13 +47,21 @@ func (e *Experiment) inRun(run *recorded.Run) *Experiment {
 	changed.Seed, changed.Trials, changed.automatic = e.Seed+uint64(run.First), run.Trials, false
 	changed.Progress, changed.OnHorizon = nil, func(HorizonCheck) {} // the sweep has reported both
 	p := &changed.Params
-	for _, d := range []*dist.Dist{&p.Think, &p.Work, &p.Wire, &p.WireOff, &p.Step, &p.StepEvery, &p.FailoverEvery} {
+	for _, d := range []*dist.Dist{&p.Think, &p.Work, &p.Wire, &p.WireOff, &p.FailoverEvery} {
 		*d = run.Change(*d)
 	}
-	if p.PauseRate > 0 && p.PauseRate == p.Pause.Rate() {
+	if HasRecordedRate(p, "pause") {
 		p.Pause, p.PauseRate = run.ChangeRated(p.Pause)
 	} else {
 		p.Pause = run.Change(p.Pause)
+	}
+	if HasRecordedRate(p, "step") {
+		var rate float64
+		p.Step, rate = run.ChangeRated(p.Step)
+		p.StepEvery = intervalsAt(rate)
+	} else {
+		p.Step = run.Change(p.Step)
+		p.StepEvery = run.Change(p.StepEvery)
 	}
 	return &changed
 }
@@ -263,10 +271,10 @@ func listRecordings(p *lease.Params) (uses []recorded.Use) {
 		if !isOn {
 			return
 		}
-		for _, r := range d.Recordings() {
+		for _, r := range d.Sources() {
 			// In this time the lease ends, and a rival takes the lock and writes.
 			overtaken := 2 * min(p.Lease.Seconds()+p.MeanTurn(p.Horizon), lease.Longest.Seconds())
-			u := recorded.Use{Recording: r, Noun: noun, Lease: p.Lease, Harmful: time.Duration(overtaken * 1e9)}
+			u := recorded.Use{Source: r, Noun: noun, Lease: p.Lease, Harmful: time.Duration(overtaken * 1e9)}
 			if perHold != nil {
 				u.Share = probedHolds / perHold()
 			}
@@ -275,9 +283,13 @@ func listRecordings(p *lease.Params) (uses []recorded.Use) {
 	}
 	writes := func() float64 { return float64(p.Writes) }
 	hasSteps := p.Sources&lease.Steps != 0 && p.Clock == lease.Wall
-	add(p.Sources&lease.Pauses != 0 && p.PauseP+p.PauseRate > 0, p.Pause, "pause", func() float64 {
-		if p.PauseRate > 0 {
-			return p.PauseRate * p.Work.Of(p.Lease).MeanUpTo(p.Horizon).Seconds()
+	pauses, pauseRate := p.Pause.Merged(), p.PauseRate
+	if replay := p.Replay(); !replay.IsZero() {
+		pauses, pauseRate = p.Pause, replay.Rate()
+	}
+	add(p.Sources&lease.Pauses != 0 && p.PauseP+p.PauseRate > 0, pauses, "pause", func() float64 {
+		if pauseRate > 0 {
+			return pauseRate * p.Work.Of(p.Lease).MeanUpTo(p.Horizon).Seconds()
 		}
 		return p.PauseP
 	})

@@ -40,6 +40,15 @@ func (d Dist) Merged() Dist {
 	})
 }
 
+// Untimed returns d without the times of its recordings, so that it has no replay. It draws the same lengths as d.
+func (d Dist) Untimed() Dist {
+	return d.withRecordings(func(timed Dist) Dist {
+		source := *timed.rec
+		source.timed = nil
+		return Dist{kind: empirical, rec: source.summarize()}
+	})
+}
+
 // IsZero reports whether there is nothing to replay.
 func (r Replay) IsZero() bool { return r.source == nil }
 
@@ -55,6 +64,9 @@ func (r Replay) Rate() float64 { return float64(len(r.source.Durations)) / r.Run
 
 // Stopped returns the total length of the recorded pauses in nanoseconds. It is a float, because it may overflow.
 func (r Replay) Stopped() float64 { return r.source.summary.logged }
+
+// RecordedRate returns the [Dist.Rate] of the recording, which counts adjacent pauses as one.
+func (r Replay) RecordedRate() float64 { return r.source.merged().Rate() }
 
 // Instant returns the instant at which the i-th pause begins.
 func (r Replay) Instant(i int) time.Duration { return r.source.timed.at[i] }
@@ -75,10 +87,53 @@ func (r Replay) DrawInstant(s *Stream) time.Duration {
 	return time.Duration(s.Uint64n(uint64(r.Running())))
 }
 
+// A Start is the point of a replay at which a stretch begins. The zero Start begins a stretch without pauses.
+type Start struct {
+	host *circle
+	next int           // the first pause of the stretch, or the host's end
+	at   time.Duration // it may lie up to one lap before the host's part
+}
+
+// StartBefore returns the start that comes some running time before an instant.
+func (r Replay) StartBefore(instant, before time.Duration) Start {
+	t := r.source.timed
+	host := t.hostAt(instant)
+	at := instant
+	if before > 0 {
+		at -= before % host.lap()
+	}
+	if at < host.from {
+		at += host.lap()
+	}
+	return Start{host, t.countBefore(at), at}
+}
+
+// DrawStart returns the start of a random stretch of some running time. It takes one word from the stream.
+func (r Replay) DrawStart(running time.Duration, s *Stream) Start {
+	t := r.source.timed
+	instant := r.DrawInstant(s)
+	if running > t.meanGap {
+		return r.StartBefore(instant, 0)
+	}
+	// Most stretches have no pause, and looking them up in a large recording would cost more than the rest of a hold.
+	// Each instant is some offset before its next pause, so the number drawn can encode a pause and an offset instead.
+	// All pairs that matter fit into its range, and each has the probability of one instant.
+	pauses := time.Duration(len(t.at))
+	if instant >= pauses*running {
+		return Start{}
+	}
+	next, offset := int(instant%pauses), instant/pauses
+	host := t.hostOf(next)
+	if offset >= t.gapBefore(host, next) {
+		return Start{}
+	}
+	return Start{host, next, t.at[next] - offset}
+}
+
 // Random yields the offset and the length of each pause in a random stretch of some running time.
 func (r Replay) Random(running time.Duration, s *Stream) iter.Seq2[time.Duration, time.Duration] {
 	return func(yield func(offset, length time.Duration) bool) {
-		for i, offset := range r.Stretch(r.DrawInstant(s), 0, running) {
+		for i, offset := range r.Stretch(r.DrawStart(running, s), running) {
 			if !yield(offset, r.Draw(i, s)) {
 				return
 			}
@@ -86,29 +141,21 @@ func (r Replay) Random(running time.Duration, s *Stream) iter.Seq2[time.Duration
 	}
 }
 
-// Stretch yields the index and the offset of each pause in a stretch of some running time. The stretch has an instant
-// at the offset before. If it is longer than the recording of that instant's host, it meets the same pauses again.
-func (r Replay) Stretch(instant, before, running time.Duration) iter.Seq2[int, time.Duration] {
+// Stretch yields the index and the offset of each pause in a stretch of some running time. If that is longer than the
+// recording of its host, it meets the same pauses again.
+func (r Replay) Stretch(start Start, running time.Duration) iter.Seq2[int, time.Duration] {
 	return func(yield func(index int, offset time.Duration) bool) {
-		t := r.source.timed
-		host := t.hostAt(instant)
-		if host.first == host.end {
+		host := start.host
+		if host == nil || host.first == host.end {
 			return
 		}
-		lap := host.to - host.from
-		start := instant
-		if before > 0 {
-			start -= before % lap
-		}
-		if start < host.from {
-			start += lap
-		}
-		for i := t.countBefore(start); ; i++ {
+		at, origin := r.source.timed.at, start.at
+		for i := start.next; ; i++ {
 			if i == host.end {
 				i = host.first
-				start -= lap
+				origin -= host.lap()
 			}
-			offset := t.at[i] - start
+			offset := at[i] - origin
 			if offset >= running || !yield(i, offset) {
 				return
 			}

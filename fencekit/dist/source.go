@@ -88,6 +88,9 @@ func (s *Source) equal(other *Source) bool {
 	if s == other {
 		return true
 	}
+	if (s.timed == nil) != (other.timed == nil) {
+		return false
+	}
 	isSameFile := s.Name == other.Name && s.Column == other.Column && s.Recorded == other.Recorded
 	hasSameValues := slices.Equal(s.Durations, other.Durations) && slices.Equal(s.Steps, other.Steps)
 	return isSameFile && hasSameValues && slices.Equal(s.Starts, other.Starts) && slices.Equal(s.ByHost, other.ByHost)

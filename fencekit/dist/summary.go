@@ -14,12 +14,20 @@ type summary struct {
 	sum         float64
 	logged      float64 // the sum of the lengths before merging
 
+	longestLogged time.Duration // before adjacent pauses are merged
+
 	sortOnce sync.Once
 	sorted   []time.Duration
 	sums     []float64 // sums[i] is the sum of sorted[:i]
 
-	mu       sync.Mutex
-	sections map[sectionKey]*Source
+	sections memo[sectionKey, *Source]
+	bursts   memo[time.Duration, float64]
+
+	// These describe a replay.
+	totals   memo[struct{}, *Totals]
+	stalls   memo[int, Dist]
+	byLength memo[struct{}, *Ranking]
+	byTotal  memo[time.Duration, *Ranking]
 }
 
 type sectionKey struct {
@@ -31,6 +39,7 @@ type sectionKey struct {
 func (s *Source) summarize() *Source {
 	lengths := s.merged().Durations
 	s.summary = &summary{lengths: lengths, least: slices.Min(lengths), most: slices.Max(lengths)}
+	s.summary.longestLogged = slices.Max(s.Durations)
 	for _, d := range lengths {
 		s.summary.sum += float64(d)
 	}
@@ -72,15 +81,31 @@ func (s *summary) meanUpTo(limit time.Duration) time.Duration {
 	return rounded(sum / float64(len(s.lengths)))
 }
 
-// section returns a section of the recording. It calls cut only the first time that it is asked for that section.
-func (s *summary) section(key sectionKey, cut func() *Source) *Source {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.sections == nil {
-		s.sections = map[sectionKey]*Source{}
+// A memo holds values that are computed when they are first needed. It is safe for concurrent use.
+type memo[K comparable, V any] struct {
+	mu     sync.Mutex
+	values map[K]V
+}
+
+func (m *memo[K, V]) get(key K, compute func() V) V {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	value, isKnown := m.values[key]
+	if !isKnown {
+		if m.values == nil {
+			m.values = map[K]V{}
+		}
+		value = compute()
+		m.values[key] = value
 	}
-	if s.sections[key] == nil {
-		s.sections[key] = cut()
+	return value
+}
+
+// keepOnly forgets the values of all other keys.
+func (m *memo[K, V]) keepOnly(key K) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if _, isKnown := m.values[key]; !isKnown {
+		clear(m.values)
 	}
-	return s.sections[key]
 }

@@ -15,6 +15,9 @@ type timeline struct {
 	hosts []circle
 	span  time.Duration // see [Replay.Span]
 
+	shortest time.Duration // the running time of the shortest host
+	meanGap  time.Duration // rounded down
+
 	// The index finds an instant without a search of the whole recording. Its k-th entry is the number of pauses that
 	// begin before the instant k<<shift.
 	index []int32
@@ -26,6 +29,9 @@ type circle struct {
 	from, to   time.Duration
 	first, end int // the host's pauses are at[first:end]
 }
+
+// lap returns the running time of the host.
+func (c *circle) lap() time.Duration { return c.to - c.from }
 
 // newTimeline returns the timeline of a recording, or nil if the recording lacks times or its length.
 func newTimeline(s *Source) *timeline {
@@ -47,11 +53,11 @@ func newTimeline(s *Source) *timeline {
 	}
 	var squares float64
 	for _, host := range t.hosts {
-		length := float64(host.to - host.from)
+		length := float64(host.lap())
 		squares += float64(length * length)
 	}
 	t.span = rounded(squares / float64(t.length()))
-	t.buildIndex()
+	t.complete()
 	return t
 }
 
@@ -124,9 +130,15 @@ func (t *timeline) length() time.Duration {
 	return t.hosts[len(t.hosts)-1].to
 }
 
-// buildIndex fills the index, with at most about two entries for each pause.
-func (t *timeline) buildIndex() {
-	t.shift = max(0, bits.Len64(uint64(t.length())/uint64(len(t.at)))-1)
+// complete fills the fields that follow from the pauses and the hosts. The index gets at most about two entries for
+// each pause.
+func (t *timeline) complete() {
+	t.shortest = t.length()
+	for _, host := range t.hosts {
+		t.shortest = min(t.shortest, host.lap())
+	}
+	t.meanGap = t.length() / time.Duration(len(t.at))
+	t.shift = max(0, bits.Len64(uint64(t.meanGap))-1)
 	t.index = make([]int32, t.length()>>t.shift+2)
 	for _, at := range t.at {
 		t.index[at>>t.shift+1]++
@@ -150,6 +162,22 @@ func (t *timeline) hostAt(instant time.Duration) *circle {
 		return &t.hosts[0]
 	}
 	return &t.hosts[sort.Search(len(t.hosts), func(i int) bool { return t.hosts[i].to > instant })]
+}
+
+// hostOf returns the host to which the i-th pause belongs.
+func (t *timeline) hostOf(i int) *circle {
+	if len(t.hosts) == 1 {
+		return &t.hosts[0]
+	}
+	return &t.hosts[sort.Search(len(t.hosts), func(k int) bool { return t.hosts[k].end > i })]
+}
+
+// gapBefore returns the running time between the i-th pause and the one before it on its host's circle.
+func (t *timeline) gapBefore(host *circle, i int) time.Duration {
+	if i == host.first {
+		return t.at[i] + host.lap() - t.at[host.end-1]
+	}
+	return t.at[i] - t.at[i-1]
 }
 
 // timedSection returns the i-th of n equal parts of a recording's running time.
@@ -181,7 +209,7 @@ func (s *Source) timedSection(i, n int) *Source {
 		t.at = []time.Duration{0}
 		t.hosts = []circle{{to: length, end: 1}}
 	}
-	t.buildIndex()
+	t.complete()
 	if s.Merged != nil {
 		part.Merged = s.Merged.timedSection(i, n)
 	}

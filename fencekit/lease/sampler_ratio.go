@@ -14,11 +14,12 @@ import (
 func mixed(chance, r float64) float64 { return 1 - chance + float64(chance*r) }
 
 // holdRatio returns the ratio of a boosted hold. steps are those within length after the grant.
-func (n *plan) holdRatio(a *Attempt, steps []clock.Step, length time.Duration) float64 {
+func (m *Sampler) holdRatio(a *Attempt, steps []clock.Step, length time.Duration) float64 {
+	n := m.plan
 	// Most holds have no pause and no step, and these ratios are then 0.
 	ratios := [noFault]float64{longWork: n.work.ratio(a.Work), longWire: n.wireRatio(a)}
 	if n.pause != nil && (len(a.Pauses) > 0 || n.p.PauseRate > 0) {
-		ratios[longPause] = n.pauseRatio(a)
+		ratios[longPause] = m.pauseRatio(a)
 	}
 	if len(steps) > 0 {
 		ratios[clockStep] = n.stepRatio(steps, length)
@@ -78,7 +79,7 @@ func (n *plan) aimedRatio(target fault, a *Attempt, slack, paused time.Duration)
 	}
 	sum := 0.0
 	for _, q := range a.Pauses {
-		if r := n.pause.aimRatio(q.For, slack-paused+q.For); r > 0 {
+		if r := n.pause.aimRatio(q.For, n.aimedNeed(q, slack, paused)); r > 0 {
 			sum += float64(r * n.placeRatio(a, q, intoGap))
 		}
 	}
@@ -92,7 +93,8 @@ func (n *plan) aimedRatio(target fault, a *Attempt, slack, paused time.Duration)
 }
 
 // pauseRatio returns the ratio of raised pauses.
-func (n *plan) pauseRatio(a *Attempt) float64 {
+func (m *Sampler) pauseRatio(a *Attempt) float64 {
+	n := m.plan
 	added := 0.0 // any of the pauses may be the one that was added
 	for _, q := range a.Pauses {
 		added += float64(n.placeRatio(a, q, intoGap) * n.pause.ratio(q.For))
@@ -103,6 +105,9 @@ func (n *plan) pauseRatio(a *Attempt) float64 {
 	mean := n.meanPauses(a)
 	if mean == 0 {
 		return 1
+	}
+	if n.anchors != nil {
+		return (float64((1-tilting)*added) + float64(tilting*m.totalsRatio(a))) / mean
 	}
 	total, tilted := 0.0, 0.0
 	for _, q := range a.Pauses {

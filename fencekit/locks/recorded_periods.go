@@ -56,7 +56,7 @@ func drawPosition(replay dist.Replay, s *dist.Stream) position {
 // those at the position's own instant, of which the first may have begun before start.
 func (p position) periodsAfter(start, end time.Duration, s *dist.Stream) (periods []trace.Span) {
 	shift := start - p.spent - p.earlierAtInstant() // from running time to true time
-	for i, offset := range p.replay.Stretch(p.instant, 0, end-start) {
+	for i, offset := range p.replay.Stretch(p.replay.StartBefore(p.instant, 0), end-start) {
 		from := offset + shift
 		if from >= end {
 			break
@@ -81,7 +81,7 @@ func (p position) periodsBefore(start time.Duration, s *dist.Stream) (periods []
 		return nil
 	}
 	var faults []pause
-	for i, offset := range p.replay.Stretch(p.instant, running, running) {
+	for i, offset := range p.replay.Stretch(p.replay.StartBefore(p.instant, running), running) {
 		faults = append(faults, pause{offset, min(p.replay.Draw(i, s), longest)})
 	}
 	var later time.Duration // the total length of the faults between one and the instant

@@ -66,7 +66,7 @@ func (f *Family) listRecordings(row *cost) {
 		d, _ := s.Dist(key) // a knob that is no distribution has no recordings
 		_, knob := splitKey(key)
 		for _, source := range d.Sources() {
-			u := recorded.Use{Recording: source.Recording, Noun: "value", Lease: d.Max()}
+			u := recorded.Use{Source: source, Noun: "value", Lease: d.Max()}
 			if lease, _ := duration.Parse(s.Knobs["lease"]); lease > 0 { // not every family has one
 				u.Lease = lease
 			}
@@ -79,7 +79,6 @@ func (f *Family) listRecordings(row *cost) {
 			case s.hasRecordedTimes(key) && f.Leadership.Exposure != nil:
 				var runs int
 				u.Share, runs = f.planRatedProbe(s, d.Rate(), u.Harmful)
-				u.IsReplayed = !d.Replay().IsZero()
 				row.probeRuns = max(row.probeRuns, runs)
 			default:
 				u.Share = s.probedShare(key, u.Harmful)

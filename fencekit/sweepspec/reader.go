@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"fence/fencekit"
+	"fence/fencekit/lease"
 	"fence/internal/expr"
 	"fence/internal/sliceutil"
 )
@@ -28,11 +29,14 @@ type Reader struct {
 // ReadFile reads a parameter file, whose values the other arguments override.
 func (r *Reader) ReadFile(name string, open fencekit.Opener) (err error) {
 	p := &r.Experiment.Params
-	rate := p.PauseRate
+	before := *p
 	r.Filed, err = fencekit.ReadParams(p, name, open)
 	// The rate of a recording is left to Resolve, because a later argument may replace the recording or give a rate.
 	if !r.Filed["pause-rate"] {
-		p.PauseRate = rate
+		p.PauseRate = before.PauseRate
+	}
+	if !r.Filed["step-every"] {
+		p.StepEvery = before.StepEvery
 	}
 	if errors.Is(err, fencekit.ErrNoRate) {
 		return nil
@@ -82,25 +86,31 @@ func (r *Reader) Gives(name string) bool {
 	return isSet || r.Varies(name)
 }
 
-// GivesRate reports whether an argument says how often pauses come.
-func (r *Reader) GivesRate() bool { return r.Gives("pause-p") || r.Gives("pause-rate") }
-
-// UsesRecordedRate reports whether a recording of pauses also sets their rate. It does unless an argument or the
-// parameter file gives a rate. A rate that the file gives for its own pause is dropped if an argument replaces that
-// pause.
-func (r *Reader) UsesRecordedRate() bool {
-	inFile := r.Filed["pause-p"] || r.Filed["pause-rate"]
-	return !r.GivesRate() && (!inFile || r.Gives("pause") && r.Filed["pause"])
+// GivesRate reports whether an argument says how often a fault comes. size is the parameter for its size, such as pause.
+func (r *Reader) GivesRate(size string) bool {
+	return slices.ContainsFunc(fencekit.RateParameters(size), r.Gives)
 }
 
-// Resolve sets what depends on several arguments: the faults that run, the values of expressions, and the rate of
-// recorded pauses.
+// UsesRecordedRate reports whether a recording in the parameter size also sets the rate of its fault. It does unless an
+// argument or the parameter file gives a rate. A rate that the file gives for its own fault is dropped if an argument
+// replaces that fault.
+func (r *Reader) UsesRecordedRate(size string) bool {
+	rates := fencekit.RateParameters(size)
+	if rates == nil || r.GivesRate(size) {
+		return false
+	}
+	isInFile := slices.ContainsFunc(rates, func(name string) bool { return r.Filed[name] })
+	return !isInFile || r.Gives(size) && r.Filed[size]
+}
+
+// Resolve sets what depends on several arguments: the faults that run, the values of expressions, and the rates of
+// recorded faults.
 func (r *Reader) Resolve() error {
 	e := &r.Experiment
 	given := slices.Sorted(maps.Keys(r.values))
 	for i, x := range r.Axes {
 		given = append(given, x.Name)
-		r.Axes[i].Rated = x.Name == "pause" && r.UsesRecordedRate()
+		r.Axes[i].Rated = r.UsesRecordedRate(x.Name)
 	}
 	e.ChooseSources(given...) // before Bind, which would choose them without knowing whether sources is given
 	for _, name := range r.Computed {
@@ -108,8 +118,15 @@ func (r *Reader) Resolve() error {
 			return err
 		}
 	}
-	if (r.Gives("pause") || r.Filed["pause"]) && !r.Varies("pause") && r.UsesRecordedRate() {
-		return fencekit.UseRecordedRate(&e.Params)
+	for _, source := range lease.Faults() {
+		size := source.Parameters[0]
+		hasOneSize := (r.Gives(size) || r.Filed[size]) && !r.Varies(size)
+		if !hasOneSize || !r.UsesRecordedRate(size) {
+			continue
+		}
+		if err := fencekit.UseRecordedRate(&e.Params, size); err != nil {
+			return err
+		}
 	}
 	return nil
 }

@@ -119,6 +119,9 @@ func (r *Report) describeAssumptions() string {
 		pauses = fmt.Sprintf("a client is paused %s times per second of running time, for %s", views.Short(p.PauseRate),
 			describeRange(p.Pause))
 	}
+	if !p.Replay().IsZero() {
+		pauses = "the client is paused as in a random stretch of the recording"
+	}
 	if p.Sources&lease.Pauses == 0 {
 		pauses = "nothing is paused"
 	}

@@ -72,7 +72,7 @@ Dec 31 23:58:00 web chronyd[9]: System clock wrong by 2.000000 seconds
 Dec 31 23:58:00 db chronyd[9]: System clock was stepped by -60.000000 seconds
 Jan  1 00:01:00 db chronyd[9]: System clock was stepped by 3.000000 seconds`)
 	steps, remark := l.Steps()
-	if fmt.Sprint(steps) != "[-1m0s 2s 3s]" || l.Skipped != nil || !l.Samples[0].Stepped || !strings.HasSuffix(remark, "every 1m0s") {
+	if fmt.Sprint(steps) != "[-1m0s 2s 3s]" || l.Skipped != nil || !l.Samples[0].Stepped || !strings.HasSuffix(remark, "every 3m0s") {
 		t.Errorf("got %+v, %s", l, remark)
 	}
 }

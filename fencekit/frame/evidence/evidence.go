@@ -88,7 +88,6 @@ const (
 	High       = "high"        // the true value may be as high as Value. Without frame.NoteBounds, it is unbounded
 
 	ShortRecording = "short recording" // Text is the caveat of an interval that is wide because of a recording
-	Bursts         = "bursts"          // Text is the caveat of a recording whose long values cluster
 
 	// These are in the column aborted of a plain sweep with a baseline, for differences that are computed on request.
 

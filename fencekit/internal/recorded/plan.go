@@ -36,56 +36,18 @@ const sectionsDivisor, probeDivisor = 4, 40
 
 // A Use describes a recording that the trials draw from.
 type Use struct {
-	dist.Recording
+	dist.Source
 	Noun string // what each value is, such as "pause"
 	// Share is the part of the values that a probe may replace. It is small enough for their effects to add up. It is 0
 	// for a recording that needs no probe, because it is no fault.
 	Share float64
 	// Lease is the time that a fault competes with, and Harmful a length of it that does all the damage it can.
 	Lease, Harmful time.Duration
-	// IsReplayed is true if the trials keep the recorded distances between the values.
-	IsReplayed bool
 }
 
 func (u Use) key() string { return keyOf(u.Recording) }
 
 func keyOf(r dist.Recording) string { return r.Name + "," + r.Column }
-
-// burst returns the typical number of long values that come together in the recording. It is 1 unless they are closer
-// to each other than chance explains.
-func (u Use) burst() float64 {
-	var long []int
-	for i, d := range u.Durations {
-		if d > u.Lease/4 {
-			long = append(long, i)
-		}
-	}
-	if len(long) < 3 || u.Share == 0 || u.IsSorted() {
-		return 1
-	}
-	// Two long values are in one burst if their distance is at most a tenth of the mean distance.
-	reach := max(1, len(u.Durations)/len(long)/10)
-	apart := 1.0
-	for range reach {
-		apart *= 1 - float64(len(long))/float64(len(u.Durations))
-	}
-	near, size, squares := 0.0, 1.0, 1.0
-	for i := 1; i < len(long); i++ {
-		if long[i]-long[i-1] > reach {
-			size = 0
-		} else {
-			near++
-		}
-		squares += float64(2*size) + 1
-		size++
-	}
-	expected := float64(float64(len(long)-1) * (1 - apart))
-	if near <= expected+float64(3*math.Sqrt(expected*apart)) {
-		return 1
-	}
-	// A value lies in a burst of squares/len(long) on average. By chance alone, that would be (2-apart)/apart.
-	return max(1, squares/float64(len(long))*apart/(2-apart))
-}
 
 // A Run is one of the extra runs.
 type Run struct {
@@ -151,8 +113,8 @@ func NewPlan(uses []Use, trials, leastSection, leastProbe int) *Plan {
 		for _, u := range uses {
 			if u.key() == key && u.Share > 0 {
 				probe.count = min(probe.count, float64(len(u.Durations))*min(u.Share, 0.5))
-				lease, harmful = max(lease, u.Lease), max(harmful, u.Harmful, slices.Max(u.Durations))
-				burst = max(burst, u.burst())
+				lease, harmful = max(lease, u.Lease), max(harmful, u.Harmful, u.Longest())
+				burst = max(burst, u.BurstSize(u.Lease/4))
 			}
 		}
 		if harmful > 0 {
