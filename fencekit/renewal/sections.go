@@ -185,12 +185,12 @@ func (t *trial) addsUp(longestTotal time.Duration) bool {
 // An expectation accumulates the expected number of lost sections, and their totals of pauses.
 type expectation struct {
 	sections float64
-	seconds  float64 // the sum of their totals
+	totals   float64 // their sum, in nanoseconds
 }
 
 func (e *expectation) add(sections float64, total time.Duration) {
 	e.sections += float64(sections)
-	e.seconds += float64(sections * min(total, 10*longest).Seconds())
+	e.totals += float64(sections * float64(min(total, 10*longest)))
 }
 
 // mean returns the mean total.
@@ -198,7 +198,7 @@ func (e *expectation) mean() time.Duration {
 	if e.sections == 0 {
 		return 0
 	}
-	return time.Duration(math.Ceil(e.seconds / e.sections * float64(time.Second)))
+	return time.Duration(math.Ceil(e.totals / e.sections))
 }
 
 // either combines the expected incidents of two ways in which the same pauses lose the lease. Numbers below 1 are

@@ -82,10 +82,14 @@ func (r *replay) drawLength(shares []float64) time.Duration {
 	return min(r.limit.lengths[i].lasts, longest)
 }
 
-// drawLimit draws the time after which another replica has the lease.
-func (r *replay) drawLimit() time.Duration {
+// losesToPauses draws when another replica has the lease, and reports whether only its pauses make a section too late.
+func (r *replay) losesToPauses(length, took time.Duration) bool {
+	if took < r.limit.workLimit() {
+		return false
+	}
 	moments := r.limit.moments
-	return moments[int(r.stream.Float64()*float64(len(moments)))].limit
+	taken := moments[int(r.stream.Float64()*float64(len(moments)))].limit
+	return length < taken && taken <= took
 }
 
 // run replays the batches once, and adds to their counts.
@@ -110,7 +114,7 @@ func (r *replay) run(batches []*batch, counts []replayCount) {
 			}
 			next = r.firstFrom(start)
 			took := length + r.pausedBefore(next) - r.paused[first]
-			if limit := r.drawLimit(); took < limit || length >= limit {
+			if !r.losesToPauses(length, took) {
 				continue
 			}
 			counts[k].sections++

@@ -105,7 +105,10 @@ func (t *timeline) batchLength(section time.Duration) time.Duration {
 func (t *timeline) losses(limit *sectionLimit) []loss {
 	length := t.batchLength(limit.Section)
 	batches := map[time.Duration]*batch{} // by the time at which they begin
-	for _, c := range limit.classes {
+	for _, c := range slices.Backward(limit.classes) {
+		if c.window+t.longest(c.window) < limit.workLimit() { // so shorter sections fit too
+			break
+		}
 		t.slide(c, limit.workLimit(), length, batches)
 	}
 	var inOrder []*batch
@@ -143,7 +146,7 @@ func (t *timeline) slide(c *sectionClass, limit, batchLength time.Duration, batc
 				b, batchEnd = batches[start], start+batchLength
 			}
 			b.sections += lost.sections
-			b.seconds += lost.seconds
+			b.totals += lost.totals
 			b.first, b.last = min(b.first, i), max(b.last, i)
 		}
 	}
@@ -162,14 +165,15 @@ func (t *timeline) lostFrom(i, end int, c *sectionClass) (expectation, int) {
 		end = t.firstFrom(from)
 	}
 	var lost expectation
+	chances, perTime := c.chances(), c.share/float64(c.window)
 	for from < to {
 		for t.ranBefore(end) <= from {
 			end++
 		}
 		next := min(to, t.ranBefore(end))
 		total := t.pausedBefore(end) - t.paused[i]
-		if chance := c.chances().of(total); chance > 0 {
-			lost.add(chance*c.share*float64(next-from)/float64(c.window), total)
+		if chance := chances.of(total); chance > 0 {
+			lost.add(chance*perTime*float64(next-from), total)
 		}
 		from = next
 	}
