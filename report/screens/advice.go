@@ -33,7 +33,7 @@ func Advice(a *renewal.Advice, command string) *document.Brief {
 // adviceWithRisks is like [Advice] with a limit on the risks to state; see briefRisks.
 func adviceWithRisks(a *renewal.Advice, command string, most int) *document.Brief {
 	b := &document.Brief{Ran: adviceEvidence(a) + "; " + trace.Program, Command: command}
-	b.Answer, b.Detail = AdviceAnswer(a)
+	b.Answer, b.Detail = answerAndDoubt(a)
 	doubts := sliceutil.Map(a.Doubts, func(text string) document.Line {
 		return document.Line{Text: document.Styled(text, display.Yellow)}
 	})
@@ -47,6 +47,7 @@ func adviceWithRisks(a *renewal.Advice, command string, most int) *document.Brie
 	} else if len(doubts) == 0 && b.Detail == "" {
 		b.Detail, proposal = proposal, ""
 	}
+	b.Detail = withOutageKind(a, b.Detail)
 	stated := a.Assessment.Stated
 	listed := sliceutil.Map(mainOptions(a), func(o renewal.Option) renewal.Risks { return risksOf(a, o) })
 	unlisted := subtractRisks(slices.Concat(a.Assessment.Rows...), slices.Concat(listed...))

@@ -14,6 +14,19 @@ import (
 
 // AdviceAnswer returns the first line of every form of advice, and the main doubt about it if there is one.
 func AdviceAnswer(a *renewal.Advice) (answer, doubt string) {
+	answer, doubt = answerAndDoubt(a)
+	return answer, withOutageKind(a, doubt)
+}
+
+// withOutageKind adds the kind of outage to a text, if that was assumed and decides the answer.
+func withOutageKind(a *renewal.Advice, text string) string {
+	if !a.AssumesFailingRequests() {
+		return text
+	}
+	return strings.TrimSpace(text + " Requests are assumed to fail in an outage.")
+}
+
+func answerAndDoubt(a *renewal.Advice) (answer, doubt string) {
 	if a.Options[0].Lost.Estimate > 0 {
 		answer, doubt = lossAnswer(a)
 	} else {
@@ -55,9 +68,6 @@ func lossAnswer(a *renewal.Advice) (answer, doubt string) {
 			renewal.Yearly(now.Lost.Low), renewal.Yearly(now.Lost.High))
 	case now.Lost.High > 5*now.Lost.Estimate, now.Lost.Estimate <= limit && now.Lost.High > limit:
 		doubt = "The estimate is rough: the lease may be lost up to " + ratetext.Often(now.Lost.High) + "."
-	}
-	if a.AssumesFailingRequests() {
-		doubt = strings.TrimSpace(doubt + " That assumes outages in which requests fail at once (--outage-kind).")
 	}
 	target := ""
 	if a.Target > 0 {
