@@ -21,11 +21,11 @@
 // "have not heard from server" is not counted: it shows the same pause, or the network. It is an omission if no pause
 // explains it.
 //
-// JVM decorators, decimal commas, colours, envelopes, wrapped lines and the program's own lines are accepted. Lost and
-// duplicate pings are skipped with a remark, and time<1ms counts as 1 ms.
+// JVM decorators, decimal commas, colours, envelopes, wrapped lines and the program's own lines are accepted.
 //
 // ZGC's stalls count as pauses, since the stalled thread may be the one that holds or renews the lease. A log with
 // ZGC's pauses but without a line of the tag gc would not show them, which is an omission of any length.
+// file(X,jvm) confirms that no thread stalled.
 //
 // A program's own warnings are not counted. They raise a doubt if they show a pause of 1 s or more that is longer than
 // any counted. Fence knows those of HBase, Cassandra, Ignite, Elasticsearch, Neo4j, HikariCP and ZooKeeper's client,
@@ -54,9 +54,10 @@
 // gives the shortest running time. Otherwise a fall is a restart, or the lines are dealt to processes by the numbers of
 // their collections. A collection of JDK 8 that spans several lines is read only oldest first.
 //
-//   - Lines are sorted by their timestamps, if they have any. A duplicate counts once.
-//   - Each pod, host or program that a log names is a separate recording, as is each pod or host in a table with dates.
+//   - Lines are sorted by their timestamps, if they have any. A duplicate, with the same time and words, counts once.
+//   - Each pod, host or program that a log names is a separate recording, as is each pod or host in a table with times.
 //     The recording length that you give applies to each. If one pod or host replaced another, the two share that time.
+//     A table may also state the length of each.
 //   - Unnamed processes are separated by uptimes, dates and collection numbers, and their running times are added. If
 //     concurrent processes cannot be separated, advise reports that, and does not say that the lease holds.
 //
@@ -83,6 +84,15 @@
 // it. A table whose rows span more than twice the stated time gets a remark. One with 100 pauses or more that span less
 // than a quarter of it raises a doubt. Histograms, counts and gauges have no times.
 //
+// # Ping
+//
+// Among round trips, lost and duplicate pings are skipped with a remark, and time<1ms counts as 1 ms.
+//
+// As outages, n consecutive lost pings last from n-1 to n+1 intervals, and n in a simulation. A round trip of 1 s or
+// more counts too. The interval comes from the time in the summary, or else from the stamps of the replies, or else
+// from the stated length. An outage at the beginning or the end of a run raises a doubt. Windows numbers no requests,
+// so its lost pings raise a doubt too, as do those of a log that has fewer replies than its summary.
+//
 // # Histograms
 //
 // Each value of an HdrHistogram is the top of its bucket, and the longest come first. The running time is the sum of
@@ -105,6 +115,13 @@
 //
 // # Tables
 //
+// Comments above the header say more about a table. study.Table.Save writes them for a recording.
+//
+//	# recorded: 24h                 the running time of each host
+//	# recorded for host db-4: 6h    the running time of one host, which may have no rows
+//	# host column: worker           the column that names the hosts, or none
+//	# exact starts: time            each row is a pause of its own, which began at exactly that time
+//
 // A column looks like points in time or a running total by its name (timestamp, uptime, start, end), by its values
 // (times since 1970, or ends of pauses beside their starts), or because it grows from row to row by more than the
 // durations in another column. If there is no other column, a name such as pause, duration or gc counts more than
@@ -118,6 +135,11 @@
 // A column such as count or frequency gives that many pauses per row, and at most ten million for a distribution. With
 // upper edges in le, bucket, upper or to, the rows are ranges, which only fence advise reads. A column such as max or
 // p99 with even steps or repeated values is a sampled gauge: each run of equal values, except zeros, is one pause.
+//
+// A column names hosts if its heading says so, as host, pod and pid do. Any other column may name them if its cells are
+// names that repeat, or the numbers from 0 or 1 up. It does not if its heading has a word such as type, cause or thread,
+// or if most cells are kinds of collection. A table with such a column is refused if its length is stated and those
+// hosts would have run at the same time, or if their pauses would count as one.
 //
 // The columns n and samples are counts only if the durations are sorted. A column that numbers the rows is no count,
 // nor is thread_count. The counts of buckets are cumulative if they never fall and the table has no lower edges (from,

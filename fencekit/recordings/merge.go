@@ -78,7 +78,7 @@ func (r *reading) source() dist.Source {
 		s.Starts = nil
 	}
 	remarks := r.processes[0].allRemarks()
-	if r.processes[0].ofProcess {
+	if r.processes[0].ofProcess && len(r.processes) > 1 {
 		const text = "%s has %d processes, whose running times are added together"
 		remarks = slices.Insert(remarks, 0, fmt.Sprintf(text, r.Name, len(r.processes)))
 	}
@@ -106,9 +106,19 @@ func (r *reading) ofOneProcess() dist.Source {
 	stops := r.ordered()
 	s.Durations = make([]time.Duration, len(stops.Stops))
 	s.Starts = make([]time.Duration, len(stops.Stops))
+	// Dates are less exact than uptimes, so the gaps come from the uptimes for as long as the two agree.
+	tolerance := jitter
+	if r.around != "" { // an envelope may be stamped late
+		tolerance = startUp
+	}
+	var shift time.Duration
 	for i, stop := range stops.Stops {
+		at := stops.Origin + stop.At
+		if nearest := r.dated(at) - at; (nearest - shift).Abs() > tolerance {
+			shift = nearest
+		}
 		s.Durations[i] = stop.Most
-		s.Starts[i] = r.dated(stops.Origin + stop.At)
+		s.Starts[i] = at + shift
 	}
 	if r.ofProcess { // requests and jobs may overlap
 		s.Merged = mergedOf(&s, &stops)

@@ -1,12 +1,16 @@
 package recordings
 
 import (
+	"cmp"
 	"errors"
+	"math"
 	"strconv"
 	"strings"
 	"time"
 
 	"fence/fencekit/internal/durationtable"
+	"fence/internal/lazyregexp"
+	"fence/internal/sliceutil"
 )
 
 const roundTrip, oneWay = "round_trip_ms", "one_way_ms"
@@ -23,11 +27,18 @@ var (
 	otherSummary = newPattern(" = ", `^\s+[^:=]+: [^=]+ = (\d+), [^=]+ = \d+, [^=]+ = \d+()`)
 )
 
+var (
+	// summaryTotals matches the replies and the time in the summary of a Unix ping. Only iputils prints the time.
+	summaryTotals = lazyregexp.New(`transmitted, (\d+) (?:.*, time (\d+) ?ms)?`)
+	// unanswered matches the other lines with a sequence number, such as "no answer yet" and "Request timeout".
+	unanswered = newPattern("icmp_seq", `icmp_seq[= ](\d+)`)
+)
+
 // ping reads the output of ping from iputils, BSD, macOS, BusyBox and Windows.
 type ping struct {
 	*reading
-	highest           int // sequence number of this run, plus 1; 0 before its first reply
-	sent, summed      int // requests as the lines show them, and as the summaries do
+	runs              []*pingRun
+	unnumbered        int // requests on Windows
 	duplicates, below int
 }
 
@@ -37,9 +48,8 @@ func (p *ping) line(text string) {
 			p.duplicates++
 			return
 		} else if m != nil {
-			p.count(m[1])
 			p.below += strings.Count(m[2], "<")
-			p.Durations = append(p.Durations, p.duration(m[3], time.Millisecond))
+			p.addReply(text, m[1], p.duration(m[3], time.Millisecond))
 			return
 		}
 	}
@@ -49,34 +59,94 @@ func (p *ping) line(text string) {
 	}
 	switch {
 	case m != nil:
-		n, _ := strconv.ParseInt(m[1]+m[2], 10, 32) // digits
-		p.summed += int(n)
+		p.addSummary(text, m[1]+m[2])
+	case strings.Contains(text, "PING") && strings.Contains(text, "bytes of data"): // iputils counts from 1
+		p.beginRun(0)
 	case strings.Contains(text, "PING"):
-		p.highest = 0
+		p.beginRun(math.MaxUint16)
 	case strings.Contains(text, "Request timed out"), strings.Contains(text, " unreachable."):
-		p.sent++
+		p.unnumbered++
 	case strings.Contains(text, " bytes from ") && unixReply.marks(text):
 		p.skip()
+	default:
+		if m := unanswered.find(text); m != nil {
+			p.run().request(pingNumber(m[1]))
+		}
 	}
 }
 
-// count adds the requests up to that of a reply. Sequence numbers have 16 bits, and a late reply comes out of order.
-func (p *ping) count(sequence string) {
-	n, err := strconv.Atoi(sequence)
-	ahead := int(int16(n + 1 - p.highest))
-	if err != nil || p.highest == 0 {
-		ahead = 1
+// pingNumber reads digits. Too many of them give the largest number of 32 bits.
+func pingNumber(digits string) int {
+	n, _ := strconv.ParseInt(digits, 10, 32)
+	return int(n)
+}
+
+// beginRun begins a run, given the sequence number before its first one, or -1 if that is unknown.
+func (p *ping) beginRun(before int) {
+	p.runs = append(p.runs, &pingRun{sequence: before, replies: map[int]pingReply{}})
+}
+
+// run returns the run that the current line belongs to.
+func (p *ping) run() *pingRun {
+	if p.runs == nil || p.runs[len(p.runs)-1].transmitted > 0 {
+		p.beginRun(-1)
 	}
-	if ahead > 0 {
-		p.sent, p.highest = p.sent+ahead, n+1
+	return p.runs[len(p.runs)-1]
+}
+
+func (p *ping) addReply(text, sequence string, roundTrip time.Duration) {
+	p.Durations = append(p.Durations, roundTrip)
+	if sequence == "" {
+		p.unnumbered++
+		return
 	}
+	index := p.run().request(pingNumber(sequence))
+	if !p.wantsOutages() {
+		return
+	}
+	if _, isAnswered := p.run().replies[index]; isAnswered || index < 0 { // ping has started again
+		p.beginRun(-1)
+		index = p.run().request(pingNumber(sequence))
+	}
+	reply := pingReply{roundTrip: roundTrip}
+	if at := cmp.Or(pingStamp(text, p.lastDate), pingStamp(p.around, p.lastDate)); at > 0 {
+		reply.sentAt = at - roundTrip
+		p.lastDate = at
+	}
+	p.run().replies[index] = reply
+}
+
+func (p *ping) addSummary(text, transmitted string) {
+	run := p.run()
+	run.transmitted = pingNumber(transmitted)
+	if m := summaryTotals.FindStringSubmatch(text); m != nil {
+		run.received = pingNumber(m[1])
+		run.length = lengthOf(m[2], time.Millisecond)
+	}
+}
+
+func (p *ping) wantsOutages() bool { return p.ofService && p.Column == "" }
+
+// sent returns the number of requests.
+func (p *ping) sent() int {
+	shown := p.unnumbered + sliceutil.SumOf(p.runs, func(r *pingRun) int { return r.sent })
+	return max(shown, sliceutil.SumOf(p.runs, (*pingRun).requests))
 }
 
 func (p *ping) finish() error {
 	if p.Durations == nil {
 		return errors.New("without a reply; want lines with time=, which ping -q and ping -f do not print")
 	}
-	if p.requests = true; p.Column == oneWay {
+	if p.wantsOutages() {
+		if interval := p.interval(); interval > 0 {
+			return p.finishOutages(interval)
+		}
+		if p.role == drawn && p.sent() > len(p.Durations) {
+			return errors.New("that does not show for how long requests got no reply; give the outages as a table")
+		}
+	}
+	p.requests = true
+	if p.Column == oneWay {
 		for i := range p.Durations {
 			p.Durations[i] /= 2
 		}
@@ -85,7 +155,7 @@ func (p *ping) finish() error {
 		p.remark("each round trip counts in full, although a message goes one way: file(%s,%s) halves them",
 			p.Name, oneWay)
 	}
-	if sent := max(p.sent, p.summed); sent > len(p.Durations) {
+	if sent := p.sent(); sent > len(p.Durations) {
 		p.remark("requests without a reply are left out: %d of %d", sent-len(p.Durations), sent)
 		if p.Column == "" {
 			replies := durationtable.FileText(p.path, roundTrip)

@@ -81,7 +81,7 @@ func (l *logReader) note(format string, args ...any) {
 func (l *logReader) newTrack(f *format, host *hostClock) track {
 	w := l.whole
 	r := &reading{Recording: dist.Recording{Name: w.Name, Column: w.Column}, role: w.role, format: f, host: host,
-		path: w.path, matched: w.matched}
+		path: w.path, matched: w.matched, ofService: w.ofService}
 	return track{r, f.start(r)}
 }
 
@@ -288,10 +288,7 @@ func shareOf(stated time.Duration, all []*process) time.Duration {
 		return p.reading.host.settled().clocks
 	})
 	together := mostAtOnce(lives) + sliceutil.Count(lives, func(s span) bool { return s.length() == 0 })
-	if together == len(all) {
-		return stated
-	}
-	return stated / time.Duration(len(all)) * time.Duration(together)
+	return shareAmong(stated, len(all), together)
 }
 
 // mostAtOnce returns the largest number of spans that overlap. Spans without a length do not count.

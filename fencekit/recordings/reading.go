@@ -37,6 +37,7 @@ type reading struct {
 	dates      []time.Duration // when each of the durations ended, or 0; nil if no line has a date
 	service    source          // of the process, without its id
 	processes  []*reading      // if the log has several
+	header     Header          // of a table
 	steps      []time.Duration // of a time daemon, with their signs
 
 	times       durationtable.Stamps // of the durations
@@ -50,6 +51,7 @@ type reading struct {
 	matched     bool                 // Name is a pattern
 	ofProcess   bool                 // the durations are pauses of a process
 	ofDisk      bool                 // the durations are those of fsyncs
+	ofService   bool                 // outages of a service are wanted
 	mixed       bool                 // it has the lines of several processes that ran side by side
 	requests    bool                 // the durations are those of requests
 	slowRequest time.Duration        // the longest request that etcd has logged

@@ -38,7 +38,7 @@ type Stops struct {
 // A Stop is one pause or outage, or several that the recording does not tell apart.
 type Stop struct {
 	At time.Duration // when it began, from any origin
-	// It lasted from Least to Most. They differ for the bucket of a histogram.
+	// It lasted from Least to Most. They differ for the bucket of a histogram, and for lost pings.
 	Least, Most time.Duration
 	Count       int64 // at least 1
 }
@@ -55,7 +55,7 @@ func LoadPauses(file string, open Opener, recorded time.Duration) (Stops, error)
 // LoadOutages is [LoadPauses] for the stalls of a lock service. They may overlap, and there may be none. Recorded, like a line
 // "# recorded: 24h", is the whole time observed.
 func LoadOutages(file string, open Opener, recorded time.Duration) (Stops, error) {
-	return request{role: outages, recorded: recorded}.stops(file, open)
+	return request{role: outages, ofService: true, recorded: recorded}.stops(file, open)
 }
 
 func (q request) stops(text string, open Opener) (Stops, error) {

@@ -12,9 +12,7 @@ import (
 
 	"fence/fencekit/dist"
 	"fence/fencekit/internal/durationtable"
-	"fence/internal/input/textfile"
 	"fence/internal/lazyregexp"
-	"fence/internal/sliceutil"
 	"fence/internal/usererr"
 )
 
@@ -36,9 +34,17 @@ func (r *reading) readTable(from io.Reader, q request) error {
 		t.Durations, err = t.Singly()
 		t.Counts = nil
 	}
+	if err == nil {
+		err = r.takeTable(&t, q)
+	}
 	if err != nil {
 		return usererr.Op("").Errorf("%v%w", usererr.Words{Go: "recording: "}, err)
 	}
+	return nil
+}
+
+// takeTable completes a reading from its table.
+func (r *reading) takeTable(t *durationtable.Table, q request) error {
 	r.Column, r.Recorded, r.ofProcess = t.Column, cmp.Or(q.recorded, r.Recorded), q.ofProcess
 	r.stated, r.elapsed, r.requests, r.times = r.Recorded > 0, t.Sampled, t.Requests, t.Stamps
 	r.doubts = slices.DeleteFunc([]string{t.Remark, t.Stamps.Unread}, func(remark string) bool { return remark == "" })
@@ -57,19 +63,26 @@ func (r *reading) readTable(from io.Reader, q request) error {
 			r.further = append(r.further, Stop{Least: least[i], Most: t.Durations[i], Count: n})
 		}
 	}
-	if t.Sources != nil && r.role != outages && !q.jobs && (r.stated || r.role == drawn) {
-		r.splitBySource(t.Sources)
-	}
-	isOneProcess := t.Sources == nil
+	runs := 1
 	if t.Stamps.Uptimes {
-		runs := r.placeUptimes()
-		isOneProcess = isOneProcess && runs == 1
+		runs = r.placeUptimes()
 	}
-	if !r.ofProcess {
+	r.header = t.Header
+	r.header.HostColumn = cmp.Or(t.Header.HostColumn, t.Hosts.Column)
+	if q.recorded > 0 { // it overrules the file
+		t.Header.Hosts = nil
+	}
+	if r.role != outages && !q.jobs {
+		if err := r.readHosts(t); err != nil {
+			return err
+		}
+	}
+	// The uptimes of several runs do not show which pauses were at the same time.
+	if !r.ofProcess || t.Header.StartColumn != "" || runs > 1 {
 		return nil
 	}
 	resolution := unpaddedResolution(r.times)
-	if isOneProcess {
+	if t.Hosts.Cells == nil {
 		r.uniteOverlaps(resolution)
 	}
 	for _, p := range r.processes {
@@ -93,37 +106,6 @@ func (r *reading) unknownLog(head string) error {
 	}
 	return fmt.Errorf("%s is a log in an unknown format. Give its %s as a table, or the longest as a duration, "+
 		"as in --%[2]s %v", r.Name, r.role, cmp.Or(longest, 45*time.Second))
-}
-
-// splitBySource gives each pod or host of a table a reading of its own. That needs times on one clock: only they show
-// whether the processes shared the stated time or each ran for all of it.
-func (r *reading) splitBySource(sources []string) {
-	if r.times.At == nil || r.times.Uptimes {
-		if r.ofProcess && r.stated {
-			r.remark("its rows name several processes, which count as one, since no dates show when each ran")
-		}
-		return
-	}
-	byName := map[string]*reading{}
-	for i, name := range sources {
-		p := byName[name]
-		if p == nil {
-			p = &reading{role: r.role, stated: true, requests: r.requests, times: r.times, service: source{host: name},
-				ofProcess: r.ofProcess, label: cmp.Or(name, "unnamed")}
-			p.Name = r.Name + " (" + textfile.Clip(p.label) + ")"
-			p.times.At = nil
-			byName[name] = p
-			r.processes = append(r.processes, p)
-		}
-		p.Durations = append(p.Durations, r.Durations[i])
-		p.times.At = append(p.times.At, r.times.At[i])
-		p.lifetime.add(r.times.At[i])
-	}
-	together := max(1, mostAtOnce(sliceutil.Map(r.processes, func(p *reading) span { return p.lifetime })))
-	for _, p := range r.processes {
-		p.Recorded = r.Recorded / time.Duration(len(r.processes)) * time.Duration(together)
-	}
-	r.processes[0].doubts, r.processes[0].omitted = r.doubts, r.omitted
 }
 
 // placeUptimes puts the uptimes of a table on one line of time, on which each run follows the one before. It

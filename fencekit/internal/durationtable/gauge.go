@@ -11,7 +11,7 @@ func (t *sheet) gauge(c *column, out *Table) {
 	step := evenStep(out.Stamps.At)
 	named := c.called("max maximum last avg average mean median quantile percentile p gauge")
 	// No gauge is sampled that often, but threads that stall together get such stamps.
-	if step <= Tight && !named || c.durations == nil {
+	if step <= Tight && !named || c.durations == nil || t.header.StartColumn != "" {
 		return
 	}
 	held := slices.Compact(slices.Clone(c.durations))

@@ -52,18 +52,34 @@ func (c *column) side() Side {
 
 // stamps returns those of the best column that has them in every row.
 func (t *sheet) stamps(used *column) (best Stamps) {
+	if c := t.columnNamed(t.header.StartColumn); c != nil && c.cells != nil {
+		return t.exactStarts(c)
+	}
 	for i := range t.columns {
 		c := &t.columns[i]
 		if c == used || c.cells == nil || !c.mayBeStamps(c.cells[0]) || best.At != nil && c.side() >= best.Side {
 			continue
 		}
 		if s, err := t.stampsIn(c, t.order); err != nil && best.At == nil {
-			best.Unread = cmp.Or(best.Unread, fmt.Sprintf("%s: column %s is not used for the times: %v", t.name, listed(c), err))
+			best.Unread = cmp.Or(best.Unread, t.unreadStamps(c, err))
 		} else if s.At != nil {
 			best = s
 		}
 	}
 	return best
+}
+
+// exactStarts returns the stamps of the column that the header names.
+func (t *sheet) exactStarts(c *column) Stamps {
+	s, err := t.stampsIn(c, t.order)
+	if err != nil {
+		return Stamps{Unread: t.unreadStamps(c, err)}
+	}
+	return Stamps{At: s.At, Side: Start, Resolution: time.Nanosecond, Column: s.Column}
+}
+
+func (t *sheet) unreadStamps(c *column, err error) string {
+	return fmt.Sprintf("%s: column %s is not used for the times: %v", t.name, listed(c), err)
 }
 
 // stampsIn reads a column of dates or numbers. It returns none for a column such as wait_time_ms, which holds durations.
@@ -90,7 +106,8 @@ func (t *sheet) stampsIn(c *column, order timestamp.Order) (Stamps, error) {
 		}
 		s.Resolution = min(s.Resolution, resolution)
 	}
-	if values := (&column{name: c.name, durations: s.At}); !dated && values.holds() != times && values.rises() == 0 {
+	values := &column{name: c.name, durations: s.At}
+	if !dated && c.name != t.header.StartColumn && values.holds() != times && values.rises() == 0 {
 		return Stamps{}, nil
 	}
 	return s, nil
