@@ -36,15 +36,27 @@ func PauseTable(r dist.Source) frame.Frame {
 	lengths := frame.ColumnOf("pause_ms", r.Durations, func(d time.Duration) float64 { return milliseconds(float64(d)) })
 	columns := []frame.Column{lengths.WithMeta(frame.Meta{Unit: "ms", Meaning: "how long a thread was stopped"})}
 	const longestUptime, began = 10 * duration.Year, "when the pause began"
-	if r.Starts != nil && slices.Min(r.Starts) > longestUptime {
-		date := func(at time.Duration) string { return time.Unix(0, int64(at)).UTC().Format("2006-01-02T15:04:05.000Z") }
+	if len(r.Starts) > 0 && slices.Min(r.Starts) > longestUptime {
+		layout := dateLayout(r.Starts)
+		date := func(at time.Duration) string { return time.Unix(0, int64(at)).UTC().Format(layout) }
 		columns = append(columns, frame.ColumnOf("time", r.Starts, date).WithMeta(frame.Meta{Meaning: began}))
 	} else if r.Starts != nil {
-		seconds := frame.ColumnOf("time_s", r.Starts, time.Duration.Seconds)
+		seconds := frame.ColumnOf("time_s", r.Starts, func(at time.Duration) float64 { return float64(at) / 1e9 })
 		columns = append(columns, seconds.WithMeta(frame.Meta{Unit: "s", Meaning: began}))
 	}
 	if r.Hosts != nil {
 		columns = append(columns, frame.Strings("host", r.Hosts))
 	}
 	return frame.Must(frame.New(columns...))
+}
+
+// dateLayout returns a layout with as many digits as the times need: milliseconds, microseconds or nanoseconds.
+func dateLayout(times []time.Duration) string {
+	fraction := ".000"
+	for _, unit := range []time.Duration{time.Millisecond, time.Microsecond} {
+		if slices.ContainsFunc(times, func(at time.Duration) bool { return at%unit != 0 }) {
+			fraction += "000"
+		}
+	}
+	return "2006-01-02T15:04:05" + fraction + "Z"
 }

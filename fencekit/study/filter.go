@@ -48,7 +48,7 @@ func (t Table) Filter(keep func(Record) bool) Table {
 		words := sliceutil.Map(read, func(c frame.Column) string { return c.Heading().Words })
 		remark += ", chosen by " + textutil.Join(sliceutil.Distinct(words), "and")
 	}
-	return t.keeping(kept, read...).notingStep(remark).notingGaps(gaps)
+	return t.keeping(kept, read...).chosenFrom(t, quietUnknown, read...).notingStep(remark).notingGaps(gaps)
 }
 
 // A gap is a missing cell that a function has read as a type without NaN.

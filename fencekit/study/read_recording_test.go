@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"fence/fencekit/frame/evidence"
@@ -47,7 +48,26 @@ func TestReadGivesThePausesOfALog(t *testing.T) {
 	if !slices.Equal(hosts.Floats("pause_ms"), []float64{100}) {
 		t.Errorf("got %v", hosts)
 	}
-	wantAll(t, "another table", mistake(func() { Read("results.bin") }), "unknown file extension")
+}
+
+func TestReadNamesWhyALogGivesNoPauses(t *testing.T) {
+	inFolderWith(t, map[string]string{"empty.log": "", "app.log.1": "INFO started\n", "results.bin": "wait_ms\n5\n",
+		"idle.log": "[0.012s][info][gc] Using G1\n", "a_lat.1.log": "1, 52000, 1, 4096, 0\n"})
+	for name, cause := range map[string]string{
+		"missing.log": "read file",
+		"~/gc.log":    "only a shell expands ~",
+		"empty.log":   "is empty",
+		"app.log.1":   "no line shows a pause",
+		"idle.log":    "without a complete pause",
+		"a_lat.1.log": "a log of fio",
+		"results.bin": "unknown file extension",
+	} {
+		got := mistake(func() { Read(name) })
+		wantAll(t, name, got, cause)
+		if name != "results.bin" && strings.Contains(got, "extension") {
+			t.Errorf("%s: got %s", name, got)
+		}
+	}
 }
 
 func TestARemarkOnARecordingAppearsOnceInANotebook(t *testing.T) {

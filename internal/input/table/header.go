@@ -36,7 +36,9 @@ func (t *Reader) preface() (err error) {
 		}
 		s.skipLine()
 	}
-	s.more()
+	for s.more() && s.Exact && s.Preamble && strings.HasPrefix(s.text, "# ") && !strings.HasPrefix(s.text, s.Mark) {
+		s.skipLine()
+	}
 	first, _, _ := strings.Cut(s.text, s.end)
 	sep, said := strings.CutPrefix(strings.Trim(first, "\"\r"), "sep=")
 	switch {

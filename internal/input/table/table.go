@@ -41,6 +41,7 @@ type Options struct {
 	KeepMarked bool   // so is one that begins with #, such as #812
 	Foreign    bool   // sets Reader.Foreign, whatever the layout
 	Exact      bool   // nothing is assumed: the first row is the header, and all others are data
+	Preamble   bool   // with Exact, lines above the header that begin with "# " are skipped
 	Mark       string // a first line that begins with it goes to Reader.Marked, and sets Exact
 
 	// Kept returns a cell of an earlier row, if the caller keeps them all. The reader then adds up the columns only
