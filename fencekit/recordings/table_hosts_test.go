@@ -31,7 +31,7 @@ func TestAColumnThatMayNameHostsMustBeExplained(t *testing.T) {
 		{hour + labelled("broker", "1", "2", "3"), 0},
 		{hour + labelled("name", "gc-worker-1", "gc-worker-2"), 0},
 		{hour + "# host column: worker\n" + labelled("worker", "w0", "w1", "w2"), 3},
-		{hour + "# host column: id\n" + labelled("id", "101", "205"), 2},
+		{hour + "# host column: id\n" + labelled("ID", "101", "205"), 2},
 		{hour + "# host column: none\n" + labelled("worker", "w0", "w1"), 1},
 		{hour + "# host column: none\n" + labelled("host", "w0", "w1"), 1},
 		{hour + "# host column: wroker\n" + labelled("worker", "w0", "w1"), 0},

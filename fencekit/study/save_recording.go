@@ -80,7 +80,8 @@ func (t Table) chosenFrom(before Table, quiet quietHosts, by ...frame.Column) Ta
 		}
 	}
 	// If one host replaced another, the time stated for all of them has lost a part.
-	if slices.ContainsFunc(kept.Header.Hosts, func(host durationtable.HostTime) bool { return host.Recorded != h.Recorded }) {
+	differs := func(host durationtable.HostTime) bool { return host.Recorded != h.Recorded }
+	if slices.ContainsFunc(kept.Header.Hosts, differs) {
 		kept.Header.Recorded = 0
 	}
 	t.recording = kept

@@ -2,6 +2,7 @@ package durationtable
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -105,6 +106,15 @@ func (t *sheet) applyHeader() error {
 		c.timed = false
 	}
 	return nil
+}
+
+// asHeading returns a name as the table spells it, which may be in another case.
+func (t *sheet) asHeading(name string) string {
+	i := slices.IndexFunc(t.columns, func(c column) bool { return strings.EqualFold(c.name, name) })
+	if i < 0 || t.columnNamed(name) != nil {
+		return name
+	}
+	return t.columns[i].name
 }
 
 // columnNamed returns the first column with a name, or nil. A column without a name is never found.
