@@ -137,9 +137,9 @@
 // p99 with even steps or repeated values is a sampled gauge: each run of equal values, except zeros, is one pause.
 //
 // A column names hosts if its heading says so, as host, pod and pid do. Any other column may name them if its cells are
-// names that repeat, or the numbers from 0 or 1 up. It does not if its heading has a word such as type, cause or thread,
-// or if most cells are kinds of collection. A table with such a column is refused if its length is stated and those
-// hosts would have run at the same time, or if their pauses would count as one.
+// names that repeat, or the numbers from 0 or 1 up. It does not if its heading has a word such as type, cause or
+// thread, or if most cells are kinds of collection. A table with such a column is refused if its length is stated and
+// those hosts would have run at the same time, or if their pauses would count as one.
 //
 // The columns n and samples are counts only if the durations are sorted. A column that numbers the rows is no count,
 // nor is thread_count. The counts of buckets are cumulative if they never fall and the table has no lower edges (from,

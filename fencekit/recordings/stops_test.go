@@ -235,7 +235,8 @@ var filesOfOutages = []stopCase{
 	{"start and end", hour + "start,end,timeout_s\n2026-03-02 10:00:00,2026-03-02 10:05:00,5\n", "[5m0s@0s]",
 		"end-start"},
 	{"two histograms", requestBuckets + syncBuckets, "recording: a:", "apiserver_request_duration_seconds, wal_fsync_ms"},
-	{"a JVM", fullLine("[10.000s]", 0, 1000) + "[20.000s] Allocation Stall (main) 2.000ms\n", "[1s@0s 2ms@10.998s] over 20s", "ZooKeeper's"},
+	{"a JVM", fullLine("[10.000s]", 0, 1000) + "[20.000s] Allocation Stall (main) 2.000ms\n",
+		"[1s@0s 2ms@10.998s] over 20s", "ZooKeeper's"},
 }
 
 func TestLoadPauses(t *testing.T) {

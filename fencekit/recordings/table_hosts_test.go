@@ -50,7 +50,8 @@ func TestAColumnThatMayNameHostsMustBeExplained(t *testing.T) {
 		drawn, err := Load("a", holding(c.text), 0)
 		_, stopsErr := LoadPauses("a", holding(c.text), 0)
 		isRefused := c.hours == 0
-		if drawn.Recorded != time.Duration(c.hours)*time.Hour || (err != nil) != isRefused || (stopsErr != nil) != isRefused {
+		running := time.Duration(c.hours) * time.Hour
+		if drawn.Recorded != running || (err != nil) != isRefused || (stopsErr != nil) != isRefused {
 			t.Errorf("%.90q: got %v, %v and %v", c.text, drawn.Recorded, err, stopsErr)
 		}
 	}
@@ -73,7 +74,8 @@ func TestATableStatesTheTimeOfEachHost(t *testing.T) {
 	const stated = "# recorded for host b:80: 2h\n# recorded for host idle: 4h\n"
 	rows := labelled("host", "a", "b:80", "a")
 	s, err := Load("a", holding(hour+stated+rows), 0)
-	want := []dist.HostPart{{Count: 4, Recorded: 2 * time.Hour}, {Recorded: 4 * time.Hour}, {Count: 8, Recorded: time.Hour}}
+	want := []dist.HostPart{{Count: 4, Recorded: 2 * time.Hour}, {Recorded: 4 * time.Hour},
+		{Count: 8, Recorded: time.Hour}}
 	if err != nil || !reflect.DeepEqual(s.ByHost, want) {
 		t.Errorf("got %v, %v; want %v", s.ByHost, err, want)
 	}

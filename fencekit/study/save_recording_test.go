@@ -66,7 +66,8 @@ func TestASavedRecordingEqualsAFileThatNeverHadTheHost(t *testing.T) {
 		{"a.csv", "a.csv", "worker", header, row},
 	} {
 		a, b, last := hostLines("a", c.line), hostLines("b", c.line), hostLines("c", c.line)
-		inFolderWith(t, map[string]string{c.file: c.header + a + b + last, "ac": c.header + a + last, "b": c.header + b})
+		inFolderWith(t, map[string]string{c.file: c.header + a + b + last, "ac": c.header + a + last,
+			"b": c.header + b})
 		all := Read(c.read)
 		names := all.column(c.column).TypedValues()
 		check := func(what string, table Table, original string) {
