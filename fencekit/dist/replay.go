@@ -68,6 +68,13 @@ func (r Replay) Stopped() float64 { return r.source.summary.logged }
 // RecordedRate returns the [Dist.Rate] of the recording, which counts adjacent pauses as one.
 func (r Replay) RecordedRate() float64 { return r.source.merged().Rate() }
 
+// Host returns the first instant of the host that an instant belongs to, and the end of that host's running time. The
+// host's pauses have the indices from first up to end.
+func (r Replay) Host(instant time.Duration) (from, to time.Duration, first, end int) {
+	host := r.source.timed.hostAt(instant)
+	return host.from, host.to, host.first, host.end
+}
+
 // Instant returns the instant at which the i-th pause begins.
 func (r Replay) Instant(i int) time.Duration { return r.source.timed.at[i] }
 

@@ -20,8 +20,9 @@ func (w *world) drawRecorded(label string, r *recordedFaults, count int) []trace
 	}
 	// The position is that at the end of the added warm-up, so that all designs measure the same faults.
 	start := w.addedWarmUp()
+	host := dist.NewStream(w.seed, "recorded host")
 	phase := dist.NewStream(w.seed, label+" phase")
-	position := drawPosition(r.replay, &phase)
+	position := drawHost(r.replay, &host).drawPosition(&phase)
 	before := dist.NewStream(w.seed, label+" before")
 	after := dist.NewStream(w.seed, label)
 	periods := slices.Concat(position.periodsBefore(start, &before), position.periodsAfter(start, w.leadEnd(), &after))
@@ -36,20 +37,42 @@ type position struct {
 	spent   time.Duration // of that fault
 }
 
-// drawPosition returns a random point in true time, so that the rates of a run do not depend on its length.
-func drawPosition(replay dist.Replay, s *dist.Stream) position {
-	running := float64(replay.Running())
-	at := float64(s.Float64() * (running + replay.Stopped()))
-	if at >= running {
-		at -= running
-		for i, length := range replay.Lengths() {
-			if at < float64(length) {
-				return position{replay, replay.Instant(i), i, time.Duration(at)}
-			}
-			at -= float64(length)
-		}
+// A replayPart is the part of a replay that belongs to one host, or to all.
+type replayPart struct {
+	replay     dist.Replay
+	from, to   time.Duration // its instants
+	first, end int           // the indices of its faults
+	stopped    float64       // their total length in nanoseconds
+}
+
+// drawHost returns a host, with a probability in proportion to its true time. All clients of a run draw the same one.
+// On unlike hosts, the lead would drift to the calmest, and the rates would fall with the length of the run.
+func drawHost(replay dist.Replay, s *dist.Stream) replayPart {
+	all := replayPart{replay, 0, replay.Running(), 0, len(replay.Lengths()), replay.Stopped()}
+	host := replayPart{replay: replay}
+	host.from, host.to, host.first, host.end = replay.Host(all.drawPosition(s).instant)
+	if host.end-host.first == all.end {
+		host.stopped = all.stopped
+		return host
 	}
-	return position{replay, replay.DrawInstant(s), -1, 0}
+	for _, length := range replay.Lengths()[host.first:host.end] {
+		host.stopped += float64(length)
+	}
+	return host
+}
+
+// drawPosition returns a random point in true time, so that the rates of a run do not depend on its length.
+func (p replayPart) drawPosition(s *dist.Stream) position {
+	running := p.to - p.from
+	at := float64(s.Float64()*(float64(running)+p.stopped)) - float64(running)
+	for i := p.first; i < p.end && at >= 0; i++ {
+		length := float64(p.replay.Lengths()[i])
+		if at < length {
+			return position{p.replay, p.replay.Instant(i), i, time.Duration(at)}
+		}
+		at -= length
+	}
+	return position{p.replay, p.from + time.Duration(s.Uint64n(uint64(running))), -1, 0}
 }
 
 // periodsAfter returns the faults that begin before end, if the position is reached at the time start. They include

@@ -180,6 +180,27 @@ func TestRecordedFaultsTakeTheirShareOfALeadersTime(t *testing.T) {
 	}
 }
 
+// If a client on the calm host could keep the lead, far fewer leases would be lost.
+func TestALeadersRateIsTheAverageOverTheHosts(t *testing.T) {
+	testenv.Slow(t)
+	var text strings.Builder
+	text.WriteString("# recorded: 1h\nhost,start_s,pause_ms\n")
+	random := rand.New(rand.NewPCG(1, 2))
+	long := 0
+	for at := 0.0; at < 3600; at += 20 + random.ExpFloat64()*100 {
+		fmt.Fprintf(&text, "bad,%.3f,%d\ncalm,%[1]f,%[3]d\n", 1.8e9+at, 14000+long, 1+long)
+		long++
+	}
+	const runs = 100
+	rows := measureRuns(t, "plain", 3, runs,
+		"lead=30m lease=12s renew=6s look=10s write-every=0s pause="+writeRecording(t, text.String()))
+	want := float64(long) / (2 + float64(long)*14/3600)
+	// A run has twice that rate or none.
+	if got := cellOf(rows, "lost_per_hour"); math.Abs(got-want) > 4*want/math.Sqrt(runs) {
+		t.Errorf("got %.1f lost leases an hour, want %.1f", got, want)
+	}
+}
+
 func TestAWarmUpExtendsAReplayBackwards(t *testing.T) {
 	const added = 10 * time.Minute
 	pause := evenSpells(2, 3, 30, 5, 2).write(t, true)
@@ -249,7 +270,7 @@ func TestARecordingThatCannotSayWhenFaultsComeIsRefused(t *testing.T) {
 		"pause=3s pause-at=recorded":           "no recording",
 		"outage-every=recorded":                "no recording",
 		"work=2m pause=" + spells:              "mean hold",
-		"lead=2h pause=" + dense:               "events",
+		"lead=2h pause=" + dense:               "recorded pauses",
 		"work=1h pause=" + dense:               "events",
 	} {
 		_, err := Family.Config("etcd", setting(3, 1, knobs))
@@ -267,6 +288,7 @@ func TestRecordedFaultsAreUsedAndNamed(t *testing.T) {
 		"outage-kind=hold outage=" + file:                   "recorded outages",
 		"lead=2m outage=" + file + " pause=" + file:         "recorded outages and pauses",
 		"lead=2m crash-every=exp(1m) pause=" + file:         "recurring crashes and recorded pauses",
+		"pause-at=1s P2.pause-at=recorded pause=" + file:    "recorded pauses",
 		"lead=2m pause-every=exp(1m) pause=" + file:         "recurring pauses",
 		"lead=2m pause-every=recorded pause=" + file + "*2": "recorded pauses",
 	} {

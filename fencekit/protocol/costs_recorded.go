@@ -43,8 +43,18 @@ func (s Setting) valueAt(process, knob string) string {
 // hasRecordedTimes reports whether the recording that a knob such as P1.pause names also says when its faults come.
 func (s Setting) hasRecordedTimes(key string) bool {
 	process, knob := splitKey(key)
-	isAsked := s.valueAt(process, knob+"-every") == recorded.Times || s.valueAt(process, knob+"-at") == recorded.Times
-	return isAsked && NamesFile(s.Knobs[key])
+	if !NamesFile(s.Knobs[key]) {
+		return false
+	}
+	users := []string{process}
+	for i := range s.N {
+		if own := Name(i) + "."; process == "" && s.Knobs[own+knob] == "" {
+			users = append(users, own)
+		}
+	}
+	return slices.ContainsFunc(users, func(user string) bool {
+		return s.valueAt(user, knob+"-every") == recorded.Times || s.valueAt(user, knob+"-at") == recorded.Times
+	})
 }
 
 // hasRecordedFaults is like hasRecordedTimes for any process, and for a key of recurringFaults such as "pauses".
@@ -66,7 +76,7 @@ func (f *Family) listRecordings(row *cost) {
 		d, _ := s.Dist(key) // a knob that is no distribution has no recordings
 		_, knob := splitKey(key)
 		for _, source := range d.Sources() {
-			u := recorded.Use{Source: source, Noun: "value", Lease: d.Max()}
+			u := recorded.Use{Source: source, Noun: "value", Lease: source.Longest()}
 			if lease, _ := duration.Parse(s.Knobs["lease"]); lease > 0 { // not every family has one
 				u.Lease = lease
 			}

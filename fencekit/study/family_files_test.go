@@ -76,7 +76,7 @@ func BenchmarkLocksWithAMillionPauses(b *testing.B) {
 				must(recordings.Load(path, recordings.Open, 0))
 				reading += time.Since(start)
 				start = time.Now()
-				SweepFamily(&locks.Family, "algorithm=etcd", "lead=10m", "runs=10", "pause-every="+every,
+				SweepFamily(&locks.Family, "algorithm=etcd", "lead=11m", "runs=10", "pause-every="+every,
 					"pause=file("+path+")")
 				sweeping += time.Since(start)
 			}
