@@ -43,8 +43,7 @@ func (s Setting) Dist(knob string) (dist.Dist, error) {
 // ParseDist parses a text as a value of a knob, with the recordings that the setting has read. Unlike [Setting.Dist],
 // it accepts shares, and leaves it to the caller to apply [Setting.Resampled].
 func (s Setting) ParseDist(knob, text string) (dist.Dist, error) {
-	_, knob = splitKey(knob)
-	return s.files.parse(knobValue{knob, text})
+	return s.files.Parse(valueOf(knob, text))
 }
 
 // world returns the network, clocks and faults that every family has.

@@ -13,6 +13,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/arrowio"
 	"fence/fencekit/frame/parquetio"
+	"fence/fencekit/locks"
 	"fence/fencekit/study"
 )
 
@@ -23,6 +24,18 @@ type step struct {
 }
 
 func check(err error) { frame.Must(0, err) }
+
+// inLaterCell returns a table as the kernel stores and restores it.
+func inLaterCell(t study.Table) study.Table {
+	registry, mode := codec.NewRegistry(), codec.Mode{Final: true}
+	registry.AddGlobal("locks.Family", &locks.Family)
+	var b bytes.Buffer
+	graph := registry.Scan(reflect.ValueOf(&t), mode)
+	frame.Must(registry.Write(&b, []*codec.Graph{graph}, mode))
+	values, errs := registry.Read(b.Bytes(), []reflect.Type{reflect.TypeFor[study.Table]()})
+	check(errs[0])
+	return *values[0].Interface().(*study.Table)
+}
 
 // withLimits returns the names of a measure and of its limits, which a join may have renamed.
 func withLimits(f frame.Frame, measure string) []string {
@@ -126,15 +139,7 @@ var storageSteps = []step{
 		s.table = study.Table{}
 		check(s.table.GobDecode(data))
 	}},
-	{"kernel", func(s *state, _ *rand.Rand) {
-		registry, mode := codec.NewRegistry(), codec.Mode{Final: true}
-		var b bytes.Buffer
-		graph := registry.Scan(reflect.ValueOf(&s.table), mode)
-		frame.Must(registry.Write(&b, []*codec.Graph{graph}, mode))
-		values, errs := registry.Read(b.Bytes(), []reflect.Type{reflect.TypeFor[study.Table]()})
-		check(errs[0])
-		s.table = *values[0].Interface().(*study.Table)
-	}},
+	{"kernel", func(s *state, _ *rand.Rand) { s.table = inLaterCell(s.table) }},
 	{"sorted in a spreadsheet", func(s *state, _ *rand.Rand) {
 		check(s.table.Frame().WriteFile("edited.csv"))
 		lines := slices.Collect(strings.Lines(string(frame.Must(os.ReadFile("edited.csv")))))

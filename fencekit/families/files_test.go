@@ -1,4 +1,4 @@
-package protocol_test
+package families_test
 
 import (
 	"io"
