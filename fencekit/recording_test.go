@@ -24,9 +24,9 @@ func ExampleRecorded() {
 	fmt.Printf("%.4g a second, %v\n", e.Params.PauseRate, err)
 	// Output:
 	// column    count  median    max
-	// pause_ms    308   22.92   3634
-	// time_s      308   65.97  119.7
-	// 3.8 a second, <nil>
+	// pause_ms   1737    7.85   1496
+	// time_s     1737   56.13  119.7
+	// 5.982 a second, <nil>
 }
 
 func TestSetIsAsAParameterFileHasIt(t *testing.T) {
