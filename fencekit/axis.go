@@ -16,8 +16,8 @@ import (
 type Axis struct {
 	Name   string   // the name of one of the Parameters, or seed
 	Values []string // each may be an expression, as for [Experiment.Set]
-	// Rated applies to an axis of the parameter pause or step. If it is true, a value that is a recording also sets the
-	// rate of that fault; see [UseRecordedRate].
+	// Rated applies to an axis of the parameter pause or step, whose recordings set the rate of that fault unless the
+	// experiment has one. If it is true, they also replace a rate from a parameter file or a field of Params.
 	Rated bool
 }
 
@@ -114,14 +114,17 @@ func (x Axis) spread(experiments []Experiment) ([]Experiment, error) {
 	for _, e := range experiments {
 		seen := map[string]bool{}
 		before := e.Params
+		rates := RateParameters(x.Name)
+		hasGivenRate := slices.ContainsFunc(rates, e.states) && !HasRecordedRate(&before, x.Name)
+		isRated := rates != nil && (x.Rated || !hasGivenRate)
 		for _, text := range x.Values {
 			if err := e.assign(x.Name, text); err != nil {
 				errs = append(errs, err)
 			}
-			if x.Rated && RateParameters(x.Name) != nil {
+			if isRated {
 				e.Params.PauseRate = before.PauseRate
 				e.Params.StepEvery = before.StepEvery
-				if err := UseRecordedRate(&e.Params, x.Name); err != nil {
+				if err := e.followRecordings(x.Name, &before); err != nil {
 					errs = append(errs, pkg.Errorf("%w", err))
 				}
 			}

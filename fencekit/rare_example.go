@@ -145,7 +145,11 @@ func (r *RareRun) Describe(ctx context.Context, e Experiment, rates frame.Frame)
 	summary = describeRarity(rate, chosen)
 	full = what + summary + method + caveat
 	if chosen && rate.IsFirm() {
-		summary = "This happens about " + ratetext.Often(rate.PerYear.Estimate) + "."
+		often := formatPerWrite(rate.PerWrite.Estimate)
+		if rate.HasPace {
+			often = ratetext.Often(rate.PerYear.Estimate)
+		}
+		summary = "This happens about " + often + "."
 	}
 	return full, what + summary + caveat, nil
 }
@@ -200,12 +204,18 @@ func describeRarity(r RareRate, chosen bool) string {
 	case !(r.PerWrite.High > 0):
 		return "Its rate is unknown."
 	case !r.IsFirm():
-		return fmt.Sprintf("Such an event happens at most %s, or at most %s (95 %%). It occurred in too few trials "+
-			"to tell whether this trial is typical.", formatPerWrite(ratetext.RoundUp(r.PerWrite.High)),
-			ratetext.OftenAtMost(r.PerYear.High))
+		limit := "at most " + formatPerWrite(ratetext.RoundUp(r.PerWrite.High))
+		if r.HasPace {
+			limit += ", or at most " + ratetext.OftenAtMost(r.PerYear.High)
+		}
+		return "Such an event happens " + limit + " (95 %). It occurred in too few trials to tell whether this trial " +
+			"is typical."
 	}
-	often := fmt.Sprintf("This happens %s. That is %s.", ratetext.Often(r.PerYear.Estimate),
-		formatPerWriteWithLimits(r.PerWrite))
+	often := "This happens " + formatPerWriteWithLimits(r.PerWrite) + "."
+	if r.HasPace {
+		often = fmt.Sprintf("This happens %s. That is %s.", ratetext.Often(r.PerYear.Estimate),
+			formatPerWriteWithLimits(r.PerWrite))
+	}
 	if chosen {
 		return often + " The trial shown is typical of those in which it happens."
 	}

@@ -22,12 +22,17 @@ type RareRate struct {
 	// Seed is the seed of an example, if HasSeed is true.
 	Seed    uint64
 	HasSeed bool
+	// HasPace is false if PerYear rests on a think time that the user has not given. Sentences then use PerWrite.
+	HasPace bool
 }
 
 // ReadRareRate reads the rate of a counter in one row.
 func ReadRareRate(f frame.Frame, k lease.Counter, row int) RareRate {
 	name := k.String()
 	r := RareRate{PerWrite: f.Limits(name+"_per_write", row), PerYear: f.Limits(name+"_per_year", row)}
+	if c, err := f.Column(name + "_per_write_high"); err == nil {
+		r.HasPace = evidence.OfKind(c.Notes(row), evidence.NoPace) == nil
+	}
 	r.Basis, _ = frame.Cell[string](f, name+"_basis", row) // it is empty without the column
 	if seeds, err := f.Column(name + "_seed"); err == nil && !seeds.Missing(row) {
 		r.Seed, r.HasSeed = uint64(frame.Must(frame.Cell[int64](f, name+"_seed", row))), true
@@ -54,20 +59,42 @@ func (r RareRate) IsUnreached() bool { return evidence.IsUnreached(r.Basis) }
 // IsKnown reports whether the rate has at least an upper limit.
 func (r RareRate) IsKnown() bool { return !math.IsNaN(r.PerWrite.High) }
 
-// Often returns a phrase for how often the event happens, such as "once in 1,400 years". It gives only the upper limit
-// of a rate that is not firm.
+// Stated returns the rate that answers state: PerYear, or PerWrite.
+func (r RareRate) Stated() frame.Limits {
+	if r.HasPace {
+		return r.PerYear
+	}
+	return r.PerWrite
+}
+
+// StatedUnit returns the suffix of the columns that hold [RareRate.Stated].
+func StatedUnit(f frame.Frame) string {
+	if evidence.HasPace(f) {
+		return perYear.suffix
+	}
+	return "_per_write"
+}
+
+// Often returns a phrase for how often the event happens, such as "once in 1,400 years", or "3 times in 10^9 writes".
+// It gives only the upper limit of a rate that is not firm.
 func (r RareRate) Often() string {
+	rate := r.Stated()
+	about, atMost := ratetext.Often, ratetext.OftenAtMost
+	if !r.HasPace {
+		about = formatPerWrite
+		atMost = func(x float64) string { return formatPerWrite(ratetext.RoundUp(x)) }
+	}
 	switch {
 	case !r.IsKnown():
 		return "at an unknown rate"
-	case r.IsFirm() && r.PerYear.High > 20*r.PerYear.Estimate: // the trials lack what may be the main cause
-		return "between " + ratetext.Often(r.PerYear.Estimate) + " and " + ratetext.OftenAtMost(r.PerYear.High)
+	case r.IsFirm() && rate.High > 20*rate.Estimate: // the trials lack what may be the main cause
+		return "between " + about(rate.Estimate) + " and " + atMost(rate.High)
 	case r.IsFirm():
-		return ratetext.Often(r.PerYear.Estimate)
+		return about(rate.Estimate)
 	case r.PerWrite.High == 0:
 		return "never"
 	}
-	return "at most " + ratetext.OftenAtMost(r.PerYear.High)
+	return "at most " + atMost(rate.High)
 }
 
 // formatPerWriteWithLimits is like formatPerWrite, and adds the limits for the same number of writes.

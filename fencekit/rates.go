@@ -87,32 +87,22 @@ func RateOf(p *lease.Params) (rate, which string) {
 	return fmt.Sprintf("pause-rate = %.4g", p.PauseRate), "given"
 }
 
-// followRecordings updates the rates of faults after [Experiment.Set] has set a parameter. A recording gives its rate,
-// unless the user gives one, in either order. before holds the earlier parameters.
-func (e *Experiment) followRecordings(name string, before *lease.Params) (remarks []string) {
+// followRecordings updates the rates of faults after a parameter has been set. A recording gives its rate, unless the
+// user gives one, in either order. before holds the earlier parameters. The error is an [ErrNoRate].
+func (e *Experiment) followRecordings(name string, before *lease.Params) error {
 	p := &e.Params
-	hadRecordedRate := HasRecordedRate(before, "pause") && !e.gives("pause-rate")
-	if name == "pause-p" && hadRecordedRate {
+	replacesPauseRate := (name == "pause" || name == "pause-p") && !e.gives("pause-rate")
+	if replacesPauseRate && HasRecordedRate(before, "pause") {
 		p.PauseRate = 0
+	}
+	if name == "step" && !e.gives("step-every") && HasRecordedRate(before, "step") {
+		p.StepEvery = published().StepEvery
 	}
 	rates := RateParameters(name)
 	if rates == nil || slices.ContainsFunc(rates, e.gives) {
 		return nil
 	}
-	err := UseRecordedRate(p, name)
-	if name != "pause" {
-		return nil
-	}
-	e.lacksRate = err != nil
-	switch {
-	case !hadRecordedRate:
-	case e.lacksRate:
-		p.PauseRate = 0 // it belonged to another recording
-	case p.Pause.Rate() == 0:
-		remarks = append(remarks, fmt.Sprintf("pause-rate = %.4g from %v still applies with pause = %v; "+
-			"set the parameter pause-rate to change it", before.PauseRate, before.Pause, p.Pause))
-	}
-	return remarks
+	return UseRecordedRate(p, name)
 }
 
 // describeRates returns the sentence that says how the recordings of an experiment are used, or "".

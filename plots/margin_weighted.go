@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
 	"fence/internal/sliceutil"
 	"fence/plots/internal/canvas"
@@ -92,7 +93,7 @@ func (d *marginData) readWeighted(q *quantity, name string) {
 	counter, _, _ := strings.Cut(name, "_per_")
 	q.perWrite = name == counter+perWrite
 	q.bases = t.bases(name)
-	if perYear := counter + "_per_year"; t.f.Has(perYear + "_high") {
+	if perYear := counter + "_per_year"; t.f.Has(perYear+"_high") && evidence.HasPace(t.f) {
 		q.yearly, q.yearlyHighs = t.rateRatio(name, perYear), t.raw(perYear+"_high")
 	}
 }

@@ -58,6 +58,7 @@ func Of(f frame.Frame, shown ...string) Parts {
 		apart = append(apart, evidence.Search, evidence.Description)
 		p.Search = describeSearches(f)
 		p.Trials, p.faults, p.Fixed = CountTrials(notes), describeFaults(f), describeFixed(f)
+		p.Clauses = describeSettings(f)
 		clauses := evidence.Texts(notes, evidence.Summary)
 		for _, clause := range clauses {
 			p.Clauses = append(p.Clauses, filename.RecordedIn(clause, clauses...))
@@ -72,6 +73,7 @@ func Of(f frame.Frame, shown ...string) Parts {
 	} else if given != "" && p.Heading == "" && evidence.OfKind(notes, evidence.Trials) != nil {
 		p.Heading, given = given, "" // it replaces the description of a sweep
 		p.Trials, p.faults, p.Fixed = CountTrials(notes), describeFaults(f), describeFixed(f)
+		p.Clauses = describeSettings(f)
 	}
 	for _, n := range sliceutil.Where(notes, isSelection) {
 		p.Select(evidence.RestatedColumn(n),
@@ -97,12 +99,23 @@ func (p *Parts) Select(column, values string) {
 func describeFixed(f frame.Frame) (phrases []string) {
 	names, values := evidence.FixedInAllRows(f)
 	for i, name := range names {
-		stated := slices.Concat(f.Columns(), sliceutil.Map(f.Notes(), evidence.RestatedColumn))
-		if !slices.Contains(sliceutil.Map(stated, colname.Key), name) {
+		if !isStatedIn(f)(name) {
 			phrases = append(phrases, name+" "+values[i])
 		}
 	}
 	return phrases
+}
+
+// describeSettings returns the clauses on the workload and the assumed settings that no column or selection states.
+func describeSettings(f frame.Frame) []string {
+	return evidence.DescribeSettings(evidence.FindNotes(f, evidence.Setting), isStatedIn(f))
+}
+
+// isStatedIn returns a function that reports whether a parameter's column or a selection of f states a setting.
+func isStatedIn(f frame.Frame) func(name string) bool {
+	restating := f.NotesWhere(func(n frame.Note) bool { return evidence.RestatedColumn(n) != "" })
+	stated := sliceutil.Map(slices.Concat(f.Columns(), sliceutil.Map(restating, evidence.RestatedColumn)), colname.Key)
+	return func(name string) bool { return slices.Contains(stated, colname.Key(name)) }
 }
 
 // only begins the note of a [Selection], and with follows it for postures. Files store them, so they are frozen.

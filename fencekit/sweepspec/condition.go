@@ -88,6 +88,11 @@ func ColumnOfCondition(text string) string {
 	return rateSuffix.ReplaceAllString(name, "") + "_per_year"
 }
 
+// IsRateInTime reports whether a column holds a rate per hour or per year, or a difference of such rates.
+func IsRateInTime(column string) bool {
+	return partOfRate.MatchString(column+"_") && !strings.HasSuffix(column, "_ratio")
+}
+
 var (
 	// rateSuffix matches the units in which a counter has rates. Any other ending belongs to another column.
 	rateSuffix = lazyregexp.New(`_per_(trial|write|million|hour|year)$`)

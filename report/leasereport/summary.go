@@ -10,6 +10,7 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
 	"fence/internal/input/filename"
 	"fence/internal/sliceutil"
@@ -28,6 +29,30 @@ func isCustom(p *lease.Params) bool {
 	return slices.ContainsFunc(fencekit.Parameters(), differs)
 }
 
+// describeDestroyed returns the sentence on the work that is destroyed in a row. It gives a rate per hour only if the
+// think time is the user's, or the experiment is the essay's.
+func describeDestroyed(v *views.View, row int) string {
+	with := "With " + phraseOf(v, row)
+	hourly := v.Number("work_destroyed_per_hour", row)
+	hasPace := evidence.HasPace(v.Frame)
+	if v.IsExact("work_destroyed", row) {
+		return with + ", no write can destroy newer work: that zero holds by construction."
+	}
+	if hourly == 0 {
+		limit := views.Short(v.Number("work_destroyed_per_million_high", row)) + " per million writes"
+		if hasPace {
+			limit = views.Short(v.Number("work_destroyed_per_hour_high", row)) + " an hour"
+		}
+		return with + ", no write destroyed newer work. From these trials alone, the rate of such writes is at most " +
+			limit + " (95 % confidence)."
+	}
+	often := views.Short(math.Round(v.Number("work_destroyed_per_million", row))) + " times per million writes"
+	if hasPace {
+		often = views.Short(hourly) + " times an hour (" + often + ")"
+	}
+	return with + ", newer work was destroyed " + often + "."
+}
+
 // addSummary adds the first section, with the main results and the assumptions.
 func (r *Report) addSummary(ctx context.Context) error {
 	e := r.experiment() // so that the counts are those at the top of the page
@@ -37,21 +62,7 @@ func (r *Report) addSummary(ctx context.Context) error {
 	}
 	v, rates := views.Of(f), []string{}
 	for i := range v.Rows() {
-		with := "With " + phraseOf(v, i)
-		if hourly := v.Number("work_destroyed_per_hour", i); v.IsExact("work_destroyed", i) {
-			rates = append(rates, with+", no write can destroy newer work: that zero holds by construction.")
-		} else if hourly == 0 {
-			rates = append(rates,
-				fmt.Sprintf("%s, no write destroyed newer work. "+
-					"From these trials alone, the rate of such writes is at most %s an hour "+
-					"(95 %% confidence).",
-					with,
-					views.Short(v.Number("work_destroyed_per_hour_high", i))))
-		} else {
-			perMillion := math.Round(v.Number("work_destroyed_per_million", i))
-			rates = append(rates, fmt.Sprintf("%s, newer work was destroyed %s times an hour (%s times per million "+
-				"writes).", with, views.Short(hourly), views.Short(perMillion)))
-		}
+		rates = append(rates, describeDestroyed(v, i))
 	}
 	r.Screen = screens.Of(screens.Compare, f, screens.Setup{Params: &e.Params})
 	says := fmt.Sprintf("%s This rests on %s. %s %s%s", screens.Opening(r.Screen), frame.Counted(e.Trials, "trial"),

@@ -15,7 +15,8 @@ import (
 	"fence/report/views"
 )
 
-// Rare is the screen of compare, margin and grid with rare sampling. It shows the yearly rate of each kind of damage.
+// Rare is the screen of compare, margin and grid with rare sampling. It shows the rate of each kind of damage: per
+// year, or per write if the user has a fault of their own but no think time.
 func Rare(f frame.Frame, answer views.RareAnswer, setup Setup) *document.Brief {
 	t := table{View: views.Of(f), damage: damage{column: answer.Harms[0].String()}}
 	var b *document.Brief
@@ -34,7 +35,7 @@ func Rare(f frame.Frame, answer views.RareAnswer, setup Setup) *document.Brief {
 	return b
 }
 
-// rareRates returns the table of yearly rates and its glossary. Only the first kind of damage has intervals.
+// rareRates returns the table of rates and its glossary. Only the first kind of damage has intervals.
 func (t table) rareRates(answer views.RareAnswer, axes []string) []document.Block {
 	listing := t.labelListing(axes)
 	listing.Keep = []int{answer.Row}
@@ -42,21 +43,22 @@ func (t table) rareRates(answer views.RareAnswer, axes []string) []document.Bloc
 		func(i int) document.Cell { return document.Cell{Text: percent(t.Number("abort_pct", i))} })
 	var meanings []string
 	for n, k := range answer.Harms {
-		listing.Columns = append(listing.Columns,
-			document.Column{Head: breakInTwo(colname.InLease(k.String())) + "\nper year"})
-		if n == 0 {
-			listing.Columns = append(listing.Columns, document.Column{Head: "95 %", Optional: true})
-		}
 		rates := sliceutil.Map(t.RowsWhere(), func(i int) fencekit.RareRate {
 			return fencekit.ReadRareRate(t.Frame, k, i)
 		})
+		unit := strings.ReplaceAll(fencekit.StatedUnit(t.Frame)[1:], "_", " ")
+		listing.Columns = append(listing.Columns,
+			document.Column{Head: breakInTwo(colname.InLease(k.String())) + "\n" + unit})
+		if n == 0 {
+			listing.Columns = append(listing.Columns, document.Column{Head: "95 %", Optional: true})
+		}
 		write := ratetext.Number
-		isTiny := func(r fencekit.RareRate) bool { return r.PerYear.High > 0 && r.PerYear.High < 0.001 }
+		isTiny := func(r fencekit.RareRate) bool { return r.Stated().High > 0 && r.Stated().High < 0.001 }
 		if slices.ContainsFunc(rates, isTiny) {
 			write = ratetext.Scientific
 		}
 		for i, rate := range rates {
-			cells, meaning := yearlyCells(rate, write)
+			cells, meaning := statedCells(rate, write)
 			if n > 0 {
 				cells = []document.Cell{{Text: cells[0].Text}}
 			}
@@ -67,8 +69,9 @@ func (t table) rareRates(answer views.RareAnswer, axes []string) []document.Bloc
 	return []document.Block{listing, document.Glossary(sliceutil.Distinct(meanings)...)}
 }
 
-// yearlyCells returns a yearly rate and its interval. If a word takes their place, it also explains the word.
-func yearlyCells(r fencekit.RareRate, write func(float64) string) (cells []document.Cell, meaning string) {
+// statedCells returns a rate and its interval. If a word takes their place, it also explains the word.
+func statedCells(r fencekit.RareRate, write func(float64) string) (cells []document.Cell, meaning string) {
+	rate := r.Stated()
 	text := "-"
 	switch {
 	case r.IsPrevented():
@@ -76,9 +79,9 @@ func yearlyCells(r fencekit.RareRate, write func(float64) string) (cells []docum
 	case r.IsImpossible() && !r.IsBeyondRecording():
 		text, meaning = "impossible", `"Impossible" holds only for the faults in the model.`
 	case r.IsFirm():
-		return estimateCells(r.PerYear, write), ""
+		return estimateCells(rate, write), ""
 	case r.IsKnown():
-		text = "at most " + write(ratetext.RoundUp(r.PerYear.High))
+		text = "at most " + write(ratetext.RoundUp(rate.High))
 		meaning = `"At most" marks a 95 % upper bound, for events that were too rare to estimate.`
 	}
 	return []document.Cell{{Text: text, Style: display.Bold}, {}}, meaning

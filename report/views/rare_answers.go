@@ -34,9 +34,17 @@ func (a RareAnswer) Text() string {
 // answer returns the answer that consists of some sentences about a row. It skips empty ones.
 func (v harmView) answer(sentences []string, row int) RareAnswer {
 	worst, _ := v.worstHarm(row)
-	sentences = slices.DeleteFunc(append(sentences, v.describeUnreached()), func(s string) bool { return s == "" })
+	sentences = slices.DeleteFunc(append(sentences, v.describeUnreached(), v.askForPace()), func(s string) bool { return s == "" })
 	return RareAnswer{Sentences: sliceutil.Map(sentences, textutil.Capitalize), Row: row,
 		Harms: sliceutil.Distinct(append([]lease.Counter{worst}, v.harms...))}
+}
+
+// askForPace returns the sentence that says how to get rates per year, or "" if the answer has them.
+func (v harmView) askForPace() string {
+	if evidence.HasPace(v.Frame) {
+		return ""
+	}
+	return "For a rate per year, give the think time between a client's turns at the lock."
 }
 
 // phrase returns the name that a row's posture has in a sentence.
@@ -117,12 +125,16 @@ func (v harmView) countRows() (sentences []string, measured []int) {
 	})
 	rare, unrecorded := count(measured, isRarerThanYearly), count(sending, fencekit.RareRate.IsBeyondRecording)
 	unreached := count(measured, fencekit.RareRate.IsUnreached)
+	undecided := "may happen more than once a year"
+	if !evidence.HasPace(v.Frame) {
+		undecided = "can happen"
+	}
 	subject, total := "damage", fmt.Sprintf(" of %s.", frame.Counted(v.Rows(), "row"))
 	for _, part := range []struct {
 		rows    int
 		verdict string
 	}{
-		{len(measured) - rare - unreached, "may happen more than once a year"}, {unreached, "cannot be estimated"},
+		{len(measured) - rare - unreached, undecided}, {unreached, "cannot be estimated"},
 		{rare, "is rarer than once a year"},
 		{unrecorded, "needs a fault longer than any recorded"},
 		{count(sending, fencekit.RareRate.IsImpossible) - unrecorded, "is " + evidence.Impossible},

@@ -90,6 +90,9 @@ func (v harmView) yearlyMargin(rows []int) (sentences []string, row int) {
 			return []string{"these trials cannot show which margin is enough.", v.atMargin(best),
 				v.describeAborts(best)}, best
 		}
+		if !v.worstRate(best).HasPace {
+			return v.perWriteVerdict(rows[0], best), best
+		}
 		verdict := "no margin up to " + v.marginText(last) + " is enough to make damage rarer than once a year."
 		isUndecided := func(i int) bool { return !(v.worstRate(i).IsFirm() && v.worstRate(i).PerYear.Low > 1) }
 		if slices.ContainsFunc(rows, isUndecided) {
@@ -105,6 +108,17 @@ func (v harmView) yearlyMargin(rows []int) (sentences []string, row int) {
 	}
 	return []string{"a margin of " + v.marginText(found) + " makes damage rarer than once a year.",
 		v.describeAborts(found), v.atMargin(rows[enough-1]), v.suggestMoreTrials(rows[:enough])}, found
+}
+
+// perWriteVerdict compares the best margin with the first, for a table that has no verdict about a year.
+func (v harmView) perWriteVerdict(first, best int) []string {
+	k, r := v.worstHarm(best)
+	sentences := []string{fmt.Sprintf("with a margin of %s, %s %s.", v.marginText(best), v.words(k).happens, r.Often()),
+		v.describeAborts(best)}
+	if first != best {
+		sentences = append(sentences, v.atMargin(first))
+	}
+	return sentences
 }
 
 // atMargin says how often the worst kind of damage happens in a row.

@@ -30,7 +30,7 @@ posture is run on the same random schedules of faults.
   fence compare --lease 10s --pause 'file(pauses.csv)' -o compare.png
   fence compare --postures check,check+fencing --margin 500ms -o compare.json
   fence compare --pause 'file(pauses.csv,pause_ms)'     the column pause_ms of the file
-  fence compare --sampling rare --lease 10s --work 2s --pause 'lognormal(100ms,0.75)'`,
+  fence compare --sampling rare --lease 10s --work 2s --think 1m --pause 'lognormal(100ms,0.75)' --pause-p 0.05`,
 	}
 	c.per.add(cmd)
 	cmd.Flags().Lookup("per").Usage += "; the chart shows totals until you give this flag, " +

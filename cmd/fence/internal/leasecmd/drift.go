@@ -30,7 +30,7 @@ after the lease has expired, with and without a margin. The margin is just large
 drift during one lease.`,
 		Example: `  fence drift
   fence drift --lease 30s
-  fence drift --step 5ms`,
+  fence drift --step 5ms --step-every 'exp(10m)'`,
 	}, 0, shown{trials: fencekit.DriftTrials, postures: "check", table: views.Drift, wide: views.Wide(3),
 		screen: screens.Drift, chart: chart, titled: true},
 		func(ctx context.Context, e fencekit.Experiment) (frame.Frame, error) {

@@ -123,7 +123,7 @@ func (h *heat) ready(fs *pflag.FlagSet, o *cli.Output, rare bool) error {
 // followAnswer makes the default map of rare sampling show the kind of harm that the answer above it names.
 func (h *heat) followAnswer(fs *pflag.FlagSet, f frame.Frame) {
 	if !fs.Changed("heat") && fencekit.HasRareRates(f) && f.Rows() > 0 {
-		h.Column = views.RareGridAnswer(f, h.Axes).Harms[0].String() + "_per_year"
+		h.Column = views.RareGridAnswer(f, h.Axes).Harms[0].String() + fencekit.StatedUnit(f)
 	}
 }
 

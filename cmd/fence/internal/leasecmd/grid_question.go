@@ -90,7 +90,7 @@ func (q *question) preciseColumn(f frame.Frame) string {
 		return name
 	}
 	if fencekit.HasRareRates(f) {
-		return name + "_per_year"
+		return name + fencekit.StatedUnit(f)
 	}
 	return name + "_per_trial"
 }

@@ -31,7 +31,7 @@ animates the faults in a schedule file.
 With an argument it animates a log, from Fence or from your own system. For an algorithm it plays the run of "fence
 run". For a long log or run, it shows only the part around the incident.`,
 		Example: `  fence player -o race.html
-  fence player --lease 10s --pause 'uniform(1s,30s)' -o ours.html
+  fence player --lease 10s --pause 'uniform(1s,30s)' --pause-p 0.1 -o ours.html
   fence player checkout -o checkout.html
   fence player mutex/ricart-agrawala -n 4 -o mutex.html
   fence player data/traces/checkout.otlp.json -o trace.html`,

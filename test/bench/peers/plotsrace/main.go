@@ -79,7 +79,7 @@ func paperTable() (frame.Frame, error) {
 	e := fencekit.New()
 	e.Trials, e.Postures = 2000, []lease.Posture{lease.Check}
 	margins, err := fencekit.Range("margin", "0s", "2s", "250ms")
-	if err := errors.Join(err, e.Set("pause", "lognormal(800ms,1.2)")); err != nil {
+	if err := errors.Join(err, e.Set("pause", "lognormal(800ms,1.2)"), e.Set("pause-p", "0.29")); err != nil {
 		return frame.Frame{}, err
 	}
 	return fencekit.Grid(context.Background(), e, fencekit.Axis{Name: "lease", Values: []string{"3s", "5s", "10s"}}, margins)
