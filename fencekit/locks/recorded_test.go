@@ -236,6 +236,17 @@ func TestAGivenRateOverridesTheRecordedOne(t *testing.T) {
 	}
 }
 
+func TestOverlappingOutagesAreOne(t *testing.T) {
+	outage := writeRecording(t, "# recorded: 1m\nhost,start_s,outage_s\n"+
+		"a,1800000000,10\nb,1800000002,9\na,1800000005,4\n")
+	for _, knobs := range []string{"lead=10m", "outages=3", ""} {
+		periods := faultPeriods(t, "etcd", 1, knobs+" outage="+outage)
+		if len(periods) < 3 || periods[1].Length() != 11*time.Second {
+			t.Errorf("%q: got %v, want outages of 11s", knobs, periods)
+		}
+	}
+}
+
 func TestRecordedOutagesLastAsLongAsTheClientsWork(t *testing.T) {
 	outage := "outage=" + evenSpells(2, 1, 7, 3, 0).write(t, true)
 	for _, knobs := range []string{"", "holds=5", "unlock=none", "loss=0.3", "|at 1s crash P1; at 10m restart P1"} {

@@ -120,7 +120,7 @@ func (r *reading) ofOneProcess() dist.Source {
 		s.Durations[i] = stop.Most
 		s.Starts[i] = at + shift
 	}
-	if r.ofProcess { // requests and jobs may overlap
+	if r.ofProcess || r.ofService { // other durations, such as those of jobs, stay apart even if they overlap
 		s.Merged = mergedOf(&s, &stops)
 	}
 	return s

@@ -72,7 +72,7 @@ func (r *reading) takeTable(t *durationtable.Table, q request) error {
 	if q.recorded > 0 { // it overrules the file
 		t.Header.Hosts = nil
 	}
-	if r.role != outages && !q.jobs {
+	if !r.ofService && !q.jobs {
 		if err := r.readHosts(t); err != nil {
 			return err
 		}
