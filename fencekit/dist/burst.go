@@ -16,7 +16,7 @@ func (s *Source) Longest() time.Duration { return s.summary.longestLogged }
 // a few results.
 func (s *Source) BurstSize(limit time.Duration) float64 {
 	limit = 1 << bits.Len64(uint64(limit)) >> 1
-	return s.summary.bursts.get(limit, func() float64 {
+	return s.summary.bursts.Get(limit, func() float64 {
 		var long []int
 		for i, d := range s.Durations {
 			if d > limit {

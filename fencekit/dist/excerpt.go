@@ -16,7 +16,7 @@ import (
 // has its own order of these.
 func (d Dist) Section(i, n int, isCounted bool) Dist {
 	return d.withRecordings(func(whole Dist) Dist {
-		part := whole.rec.summary.sections.get(sectionKey{i, n, isCounted}, func() *Source {
+		part := whole.rec.summary.sections.Get(sectionKey{i, n, isCounted}, func() *Source {
 			if isCounted && whole.rec.timed != nil {
 				return whole.rec.timedSection(i, n)
 			}

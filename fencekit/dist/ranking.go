@@ -62,7 +62,7 @@ func (r *Ranking) find(value time.Duration) []rank {
 }
 
 func (r Replay) byLength() *Ranking {
-	return r.source.summary.byLength.get(struct{}{}, func() *Ranking { return newRanking(r.source.Durations) })
+	return r.source.summary.byLength.Get(func() *Ranking { return newRanking(r.source.Durations) })
 }
 
 // Drawn returns the distribution of [Replay.Draw] for a random pause.
@@ -91,9 +91,7 @@ func (r Replay) Pick(length time.Duration, s *Stream) int {
 // ByTotal ranks each pause by the total length of the pauses that begin within some running time of it. The totals
 // are meant to guide a choice, so they ignore the ends of hosts.
 func (r Replay) ByTotal(reach time.Duration) *Ranking {
-	memo := &r.source.summary.byTotal
-	memo.keepOnly(reach) // a sweep may have many lengths of work, and a ranking is as large as the recording
-	return memo.get(reach, func() *Ranking {
+	return r.source.summary.byTotal.Get(reach, func() *Ranking {
 		at, lengths := r.source.timed.at, r.source.Durations
 		totals := make([]time.Duration, len(lengths))
 		first, end := 0, 0

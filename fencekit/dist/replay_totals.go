@@ -19,7 +19,7 @@ func (r Replay) Totals(limit time.Duration) *Totals {
 	if r.probe != nil {
 		return nil
 	}
-	all := r.source.summary.totals.get(struct{}{}, func() *Totals {
+	all := r.source.summary.totals.Get(func() *Totals {
 		sums := make([]time.Duration, len(r.source.Durations)+1)
 		for i, length := range r.source.Durations {
 			sums[i+1] = arith.Plus(sums[i], length)
@@ -53,7 +53,7 @@ func (t *Totals) Within(start Start, running time.Duration) time.Duration {
 // has a pause. The running time is rounded up to a power of two, so that the rows of a sweep share a few results.
 func (r Replay) Stalls(running time.Duration) Dist {
 	shift := bits.Len64(uint64(running))
-	return r.source.summary.stalls.get(shift, func() Dist {
+	return r.source.summary.stalls.Get(shift, func() Dist {
 		var totals []time.Duration
 		at := r.source.timed.at
 		for i, length := range r.source.Durations {

@@ -2,8 +2,9 @@ package dist
 
 import (
 	"slices"
-	"sync"
 	"time"
+
+	"fence/internal/memo"
 )
 
 // A summary holds what a sweep asks of a recording's lengths for each of its rows. With a million lengths, a scan
@@ -16,18 +17,20 @@ type summary struct {
 
 	longestLogged time.Duration // before adjacent pauses are merged
 
-	sortOnce sync.Once
-	sorted   []time.Duration
-	sums     []float64 // sums[i] is the sum of sorted[:i]
-
-	sections memo[sectionKey, *Source]
-	bursts   memo[time.Duration, float64]
+	sorted   memo.Value[*sortedLengths]
+	sections memo.Map[sectionKey, *Source]
+	bursts   memo.Map[time.Duration, float64]
 
 	// These describe a replay.
-	totals   memo[struct{}, *Totals]
-	stalls   memo[int, Dist]
-	byLength memo[struct{}, *Ranking]
-	byTotal  memo[time.Duration, *Ranking]
+	totals   memo.Value[*Totals]
+	stalls   memo.Map[int, Dist]
+	byLength memo.Value[*Ranking]
+	byTotal  memo.Latest[time.Duration, *Ranking] // a sweep may have many lengths of work, and a ranking is large
+}
+
+type sortedLengths struct {
+	lengths []time.Duration
+	sums    []float64 // sums[i] is the sum of lengths[:i]
 }
 
 type sectionKey struct {
@@ -49,63 +52,33 @@ func (s *Source) summarize() *Source {
 	return s
 }
 
-// countUpTo returns the number of lengths that are at most limit.
-func (s *summary) countUpTo(limit time.Duration) int {
-	s.sortOnce.Do(func() {
-		s.sorted = slices.Clone(s.lengths)
-		slices.Sort(s.sorted)
-		s.sums = make([]float64, len(s.sorted)+1)
-		for i, d := range s.sorted {
-			s.sums[i+1] = s.sums[i] + float64(d)
-		}
-	})
+// upTo returns the number and the sum of the lengths that are at most limit.
+func (s *summary) upTo(limit time.Duration) (count int, sum float64) {
 	if limit >= s.most {
-		return len(s.sorted)
+		return len(s.lengths), s.sum
 	}
-	count, _ := slices.BinarySearch(s.sorted, limit+1)
-	return count
+	sorted := s.sorted.Get(func() *sortedLengths {
+		lengths := slices.Clone(s.lengths)
+		slices.Sort(lengths)
+		sums := make([]float64, len(lengths)+1)
+		for i, d := range lengths {
+			sums[i+1] = sums[i] + float64(d)
+		}
+		return &sortedLengths{lengths, sums}
+	})
+	count, _ = slices.BinarySearch(sorted.lengths, limit+1)
+	return count, sorted.sums[count]
 }
 
 // tail returns the share of the lengths that are above x.
 func (s *summary) tail(x time.Duration) float64 {
-	return float64(len(s.lengths)-s.countUpTo(x)) / float64(len(s.lengths))
+	count, _ := s.upTo(x)
+	return float64(len(s.lengths)-count) / float64(len(s.lengths))
 }
 
 // meanUpTo returns the mean length, if lengths above limit count as limit.
 func (s *summary) meanUpTo(limit time.Duration) time.Duration {
-	sum := s.sum
-	if limit < s.most {
-		kept := s.countUpTo(limit)
-		sum = s.sums[kept] + float64(float64(len(s.lengths)-kept)*float64(limit))
-	}
+	count, sum := s.upTo(limit)
+	sum += float64(float64(len(s.lengths)-count) * float64(limit))
 	return rounded(sum / float64(len(s.lengths)))
-}
-
-// A memo holds values that are computed when they are first needed. It is safe for concurrent use.
-type memo[K comparable, V any] struct {
-	mu     sync.Mutex
-	values map[K]V
-}
-
-func (m *memo[K, V]) get(key K, compute func() V) V {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	value, isKnown := m.values[key]
-	if !isKnown {
-		if m.values == nil {
-			m.values = map[K]V{}
-		}
-		value = compute()
-		m.values[key] = value
-	}
-	return value
-}
-
-// keepOnly forgets the values of all other keys.
-func (m *memo[K, V]) keepOnly(key K) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if _, isKnown := m.values[key]; !isKnown {
-		clear(m.values)
-	}
 }
