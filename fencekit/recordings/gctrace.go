@@ -40,6 +40,9 @@ func (g *goTrace) line(text string) {
 	e := g.add(cycleEvent, m[1], m[2])
 	e.length, e.detail = g.duration(m[3], time.Millisecond), int32(len(g.seconds))
 	e.since = second.after + second.length
+	if e.boot != 0 { // the line has the uptime of the collection's start, but is printed and dated at its end
+		e.boot -= e.since
+	}
 	g.seconds = sliceutil.Push(g.seconds, second)
 	secondHead := strings.Count(text, " @") > 1 && len(goCycleHead.re.FindAllString(text, 2)) > 1
 	if secondHead || strings.Count(text, goCycle.mark) > 1 { // two lines have run together
