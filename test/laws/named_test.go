@@ -98,7 +98,7 @@ func drawNamedFaults(r *rand.Rand) question {
 		name := pick(r, names...)
 		q = q.with(name, pick(r, faultSettings[name]...))
 	}
-	return q
+	return q.completed()
 }
 
 func TestCaptionsListTheFaultsInTheLogs(t *testing.T) {

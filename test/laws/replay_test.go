@@ -26,8 +26,6 @@ type replayModel struct {
 	truth func(hosts []hostTimeline) float64
 	// ask returns the answer for a recording. effort multiplies the trials or runs.
 	ask func(t *testing.T, path string, seed, effort int) frame.Limits
-	// needsOneHost is true if a client keeps its host, so that the truth depends on the length of a run.
-	needsOneHost bool
 	// isCostly is true if the model needs seconds for an answer. Only the long size tries it in full.
 	isCostly bool
 }
@@ -60,11 +58,11 @@ var replayModels = []replayModel{
 			const words = replayJob + " n=1 holds=500 writes=1 pause=file(%s) seed=%d runs=%d"
 			return unlockedIn(sweepLocks(words, path, seed, 20*effort))
 		}},
-	{name: "leader", needsOneHost: true, truth: func(hosts []hostTimeline) float64 { return trueLosses(hosts[0]) },
+	{name: "leader", truth: trueLosses,
 		ask: func(_ *testing.T, path string, seed, effort int) frame.Limits {
 			// With two standbys, one is nearly always outside a spell, as the oracle assumes.
-			const words = "n=3 lease=10s renew=2s look=2s lead=1h write-every=0s pause=file(%s) seed=%d runs=%d"
-			return sweepLocks(words, path, seed, 12*effort).Frame().Limits("lost_per_hour", 0)
+			const words = "n=3 lease=10s renew=2s look=2s lead=30m write-every=0s pause=file(%s) seed=%d runs=%d"
+			return sweepLocks(words, path, seed, 24*effort).Frame().Limits("lost_per_hour", 0)
 		}},
 	{name: "advise", truth: trueIncidents, ask: adviseOnRedlock},
 }
@@ -123,9 +121,6 @@ func TestEveryModelReplaysEveryFormat(t *testing.T) {
 	for i, process := range pauseProcesses {
 		hosts := process.generate(1, 1)
 		for _, model := range replayModels {
-			if model.needsOneHost && len(hosts) > 1 {
-				continue
-			}
 			truth := model.truth(hosts)
 			effort := 20
 			if truth == 0 { // a small sweep shows a wrong count too
@@ -197,9 +192,6 @@ func TestIntervalsCoverFreshTimelines(t *testing.T) {
 		t.Run(model.name, func(t *testing.T) {
 			held, all := 0, 0
 			for _, process := range pauseProcesses[:5] { // the others add only a way to be logged
-				if model.needsOneHost && len(process.hosts) > 1 {
-					continue
-				}
 				truth := model.truth(process.generate(0, 100))
 				before := held
 				for i := range fresh {

@@ -3,6 +3,7 @@ package laws
 import (
 	"math"
 	"math/rand/v2"
+	"slices"
 	"sort"
 )
 
@@ -82,17 +83,28 @@ func trueIndependent(host hostTimeline, count func(r *rand.Rand, hold float64) i
 	return 1e6 * late / holds
 }
 
-// trueLosses returns the leases that are lost per hour if the leader renews whenever it is due and can. Each new leader
-// is at a random point of the timeline, and the timeline repeats.
-func trueLosses(host hostTimeline) float64 {
+// trueLosses returns the leases that are lost per hour, on average over the hosts.
+func trueLosses(hosts []hostTimeline) (mean float64) {
+	for _, host := range hosts {
+		mean += host.losses() / float64(len(hosts))
+	}
+	return mean
+}
+
+// losses returns the leases that are lost per hour if the leader renews whenever it is due and can. Each new leader is
+// at a random point of the timeline, and the timeline repeats.
+func (h hostTimeline) losses() float64 {
 	const leaders = 4000
+	starts, lengths := h.wholePauses()
+	if slices.Max(lengths) < trueLease-trueRenewal {
+		return 0
+	}
 	r := rand.New(rand.NewPCG(3, 4))
-	starts, lengths := host.wholePauses()
-	lap := host.running + host.pausedWithin(0, host.running)
+	lap := h.running + h.pausedWithin(0, h.running)
 	led := 0.0
 	for range leaders {
-		at := between(r, 0, host.running)
-		begin := at + host.pausedWithin(0, at)
+		at := between(r, 0, h.running)
+		begin := at + h.pausedWithin(0, at)
 		renewed := begin
 		for k := sort.SearchFloat64s(starts, begin); ; k++ {
 			if k == 3*len(starts) {
