@@ -19,6 +19,7 @@ import (
 func TestGridIsCompareAtEveryCombination(t *testing.T) {
 	e := fencekit.New()
 	e.Trials = 30
+	e.AllowAssumed() // the essay's pauses and work
 	axes := []fencekit.Axis{
 		{Name: "lease", Values: []string{"2s", "1500ms"}}, {Name: "sources",
 			Values: []string{"pauses", "pauses,delay", "none"}},
@@ -135,7 +136,8 @@ func TestGridColumnsHaveTheirUnits(t *testing.T) {
 	e := fencekit.New()
 	e.Trials = 2
 	f, err := fencekit.Grid(context.Background(), e, fencekit.Axis{Name: "drift", Values: []string{"-200", "200"}},
-		fencekit.Axis{Name: "gap", Values: []string{"1ms"}}, fencekit.Axis{Name: "pause-p", Values: []string{"0.5"}})
+		fencekit.Axis{Name: "gap", Values: []string{"1ms"}}, fencekit.Axis{Name: "pause-p", Values: []string{"0.5"}},
+		fencekit.Axis{Name: "pause", Values: []string{"2s"}})
 	if err != nil {
 		t.Fatal(err)
 	}

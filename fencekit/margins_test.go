@@ -10,7 +10,7 @@ import (
 )
 
 // With short pauses as the only fault, a margin of 0 aborts no write, and one of the whole lease aborts all.
-const shortPauses = "lease=5s work=1s sources=pauses pause=1ms"
+const shortPauses = "lease=5s work=1s sources=pauses pause=1ms pause-p=0.29"
 
 func checkCells[T frame.Value](t *testing.T, f frame.Frame, name string, want ...T) {
 	t.Helper()

@@ -55,6 +55,7 @@ func TestAJudgeThatIgnoresCountedHasTheBuiltInCounts(t *testing.T) {
 		if err := e.Set(setting[0], setting[1]); err != nil {
 			t.Fatal(err)
 		}
+		e.AllowAssumed()
 		e.Params.WarmUp = 0 // a replaced Judge gets no automatic one
 		for name, own := range map[string]judge{"ownStore": ownStore, "amended": amended} {
 			changed := e

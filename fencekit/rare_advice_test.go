@@ -14,7 +14,7 @@ func TestCanBeOvertakenAgreesWithTrials(t *testing.T) {
 	base.Postures, base.Trials = []lease.Posture{lease.Unprotected}, 5
 	var axes []Axis
 	for word := range strings.FieldsSeq("work=mix(0.5:100ms,0.5:500ms) wire=mix(0.5:10ms,0.5:210ms) wire-off=10ms " +
-		"pause=300ms gap=100ms think=exp(100ms) writes=1|3 sources=none|pauses|delay|all " +
+		"pause=300ms pause-p=0.29 gap=100ms think=exp(100ms) writes=1|3 sources=none|pauses|delay|all " +
 		"lease=350ms|450ms|550ms|650ms|750ms|850ms|950ms|1050ms|1150ms") {
 		name, values, _ := strings.Cut(word, "=")
 		axes = append(axes, Axis{Name: name, Values: strings.Split(values, "|")})

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -93,14 +92,9 @@ var rareCases = []rareCase{
 
 // rareExperiment returns an experiment with weighted trials and the given settings.
 func rareExperiment(t testing.TB, settings string) Experiment {
-	e := New()
+	e := *experimentWith(t, settings)
 	e.Sampling, e.Trials, e.OnHorizon = RareSampling, 0, func(HorizonCheck) {}
-	for _, setting := range strings.Fields(settings) {
-		name, value, _ := strings.Cut(setting, "=")
-		if err := e.Set(name, value); err != nil {
-			t.Fatal(err)
-		}
-	}
+	e.AllowAssumed() // the essay's values complete the faults
 	return e
 }
 

@@ -146,7 +146,7 @@ func (r *RareRun) Describe(ctx context.Context, e Experiment, rates frame.Frame)
 	full = what + summary + method + caveat
 	if chosen && rate.IsFirm() {
 		often := formatPerWrite(rate.PerWrite.Estimate)
-		if rate.HasPace {
+		if !rate.LacksPace {
 			often = ratetext.Often(rate.PerYear.Estimate)
 		}
 		summary = "This happens about " + often + "."
@@ -205,14 +205,14 @@ func describeRarity(r RareRate, chosen bool) string {
 		return "Its rate is unknown."
 	case !r.IsFirm():
 		limit := "at most " + formatPerWrite(ratetext.RoundUp(r.PerWrite.High))
-		if r.HasPace {
+		if !r.LacksPace {
 			limit += ", or at most " + ratetext.OftenAtMost(r.PerYear.High)
 		}
 		return "Such an event happens " + limit + " (95 %). It occurred in too few trials to tell whether this trial " +
 			"is typical."
 	}
 	often := "This happens " + formatPerWriteWithLimits(r.PerWrite) + "."
-	if r.HasPace {
+	if !r.LacksPace {
 		often = fmt.Sprintf("This happens %s. That is %s.", ratetext.Often(r.PerYear.Estimate),
 			formatPerWriteWithLimits(r.PerWrite))
 	}

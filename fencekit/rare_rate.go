@@ -22,8 +22,8 @@ type RareRate struct {
 	// Seed is the seed of an example, if HasSeed is true.
 	Seed    uint64
 	HasSeed bool
-	// HasPace is false if PerYear rests on a think time that the user has not given. Sentences then use PerWrite.
-	HasPace bool
+	// LacksPace is true if PerYear rests on a think time that the user has not given. Sentences then use PerWrite.
+	LacksPace bool
 }
 
 // ReadRareRate reads the rate of a counter in one row.
@@ -31,7 +31,7 @@ func ReadRareRate(f frame.Frame, k lease.Counter, row int) RareRate {
 	name := k.String()
 	r := RareRate{PerWrite: f.Limits(name+"_per_write", row), PerYear: f.Limits(name+"_per_year", row)}
 	if c, err := f.Column(name + "_per_write_high"); err == nil {
-		r.HasPace = evidence.OfKind(c.Notes(row), evidence.NoPace) == nil
+		r.LacksPace = evidence.OfKind(c.Notes(row), evidence.NoPace) != nil
 	}
 	r.Basis, _ = frame.Cell[string](f, name+"_basis", row) // it is empty without the column
 	if seeds, err := f.Column(name + "_seed"); err == nil && !seeds.Missing(row) {
@@ -61,10 +61,10 @@ func (r RareRate) IsKnown() bool { return !math.IsNaN(r.PerWrite.High) }
 
 // Stated returns the rate that answers state: PerYear, or PerWrite.
 func (r RareRate) Stated() frame.Limits {
-	if r.HasPace {
-		return r.PerYear
+	if r.LacksPace {
+		return r.PerWrite
 	}
-	return r.PerWrite
+	return r.PerYear
 }
 
 // StatedUnit returns the suffix of the columns that hold [RareRate.Stated].
@@ -80,7 +80,7 @@ func StatedUnit(f frame.Frame) string {
 func (r RareRate) Often() string {
 	rate := r.Stated()
 	about, atMost := ratetext.Often, ratetext.OftenAtMost
-	if !r.HasPace {
+	if r.LacksPace {
 		about = formatPerWrite
 		atMost = func(x float64) string { return formatPerWrite(ratetext.RoundUp(x)) }
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/fencekit/internal/recorded"
 	"fence/fencekit/lease"
 	"fence/internal/input/filename"
 	"fence/internal/timetext"
@@ -38,17 +39,11 @@ func UseRecordedRate(p *lease.Params, size string) error {
 		}
 		return nil
 	}
-	text := filename.RecordedIn(p.Pause.String())
-	switch recorded := p.Pause.Recordings(); {
-	case p.Pause.Rate() > 0:
+	if p.Pause.Rate() > 0 {
 		p.PauseRate = p.Pause.Rate()
-	case recorded == nil:
-	case strings.HasPrefix(text, "mix("):
-		return fmt.Errorf("pause = %s: a recording inside a mixture does not say how often pauses come; %w", text,
+	} else if p.Pause.Recordings() != nil {
+		return fmt.Errorf("pause = %s: %s%w", filename.RecordedIn(p.Pause.String()), recorded.WhyNoRate(p.Pause, "pause"),
 			ErrNoRate)
-	default:
-		return fmt.Errorf("pause = %s: the file does not say how long the recording lasted, so the rate of pauses is "+
-			"unknown; add a line such as \"# recorded: 24h\" to it, or %w", text, ErrNoRate)
 	}
 	return nil
 }

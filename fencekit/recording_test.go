@@ -99,11 +99,11 @@ func TestRecordedTakesWhatPauseTakes(t *testing.T) {
 func TestCaptionsSayWhichRateOfPausesIsUsed(t *testing.T) {
 	recordings(t)
 	for _, c := range []struct{ set, want string }{
-		{"pause file(rated.csv)",
-			"used pause-rate 0.02, pause file(rated.csv,pause_ms). The trials have pauses. The rate of pauses is the recorded one; "},
+		{"pause file(rated.csv)", "used pause-rate 0.02, pause file(rated.csv,pause_ms). The trials have pauses. "},
+		{"pause file(rated.csv)", ". The rate of pauses is the recorded one; "},
 		{"pause file(bare.csv) pause-rate 0.5", "used pause-rate 0.5, pause file(bare.csv,pause_ms). "},
-		{"pause file(rated.csv) pause-rate 0 pause-p 0.5", "used pause-p 0.5, pause file(rated.csv,pause_ms). "},
-		{"pause uniform(1s,2s)", "used pause uniform(1s,2s). The trials have pauses; fence"},
+		{"pause file(rated.csv) pause-p 0.5", "used pause-p 0.5, pause file(rated.csv,pause_ms). "},
+		{"pause uniform(1s,2s) pause-p 0.29", "used pause-p 0.29, pause uniform(1s,2s). "},
 	} {
 		e := fencekit.New()
 		for words := strings.Fields(c.set); len(words) > 0; words = words[2:] {
@@ -129,8 +129,8 @@ func TestGridsSayWhichRateOfPausesIsUsed(t *testing.T) {
 		{[]fencekit.Axis{files}, "The rows use pause-rate 0.02 with file(rated.csv,pause_ms), " +
 			"0.02 with file(rated.csv,pause_ms)*2; fence"},
 		{[]fencekit.Axis{{Name: "pause", Values: files.Values[:1]}},
-			"The rows use pause-p = 0.29 with file(rated.csv,pause_ms); fence"},
-		{[]fencekit.Axis{files, {Name: "pause-p", Values: []string{"0", "1"}}}, "pause-p (0, 1); fence"},
+			"The rows use pause-rate 0.02 with file(rated.csv,pause_ms); fence"},
+		{[]fencekit.Axis{files, {Name: "pause-p", Values: []string{"0", "1"}}}, "pause-p (0, 1). Holds are counted after a warm-up of up to 75 s; fence"},
 	} {
 		f, err := fencekit.Grid(context.Background(), e, c.axes...)
 		if err != nil || !strings.Contains(f.Caption(), c.want) {
@@ -168,9 +168,8 @@ func TestSetRemarksWhatARecordingLeavesOpen(t *testing.T) {
 		}
 	}
 	got := said.String()
-	if strings.Count(got, "\n") != 2 || !strings.Contains(got, "/two.csv,gc_ms) still applies "+
-		"with pause = 3s; ") || !strings.Contains(got,
-		"/two.csv has several columns that may hold durations: pause_ms is used") {
+	if strings.Count(got, "\n") != 1 ||
+		!strings.Contains(got, "/two.csv has several columns that may hold durations: pause_ms is used") {
 		t.Errorf("got\n%s", got)
 	}
 }

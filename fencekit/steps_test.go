@@ -1,6 +1,7 @@
 package fencekit_test
 
 import (
+	"strings"
 	"testing"
 
 	"fence/fencekit"
@@ -12,7 +13,10 @@ func TestOnlyAClockThatFallsBehindEndangersALease(t *testing.T) {
 	run := func(name, value, sources string) (late, aborted int64) {
 		e := fencekit.New()
 		e.Postures = []lease.Posture{lease.Check}
-		for name, value := range map[string]string{name: value, "sources": sources} {
+		for name, value := range map[string]string{name: value, "sources": sources, "step-every": "exp(18s)"} {
+			if name == "step-every" && !strings.Contains(sources, "steps") {
+				continue
+			}
 			if err := e.Set(name, value); err != nil {
 				t.Fatal(err)
 			}

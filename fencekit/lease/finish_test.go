@@ -86,6 +86,9 @@ func TestAWarmUpOmitsTheFirstHoldsOfALongRun(t *testing.T) {
 		for _, every := range []*dist.Dist{&p.StepEvery, &p.FailoverEvery} { // others would get a random phase
 			*every = dist.Must(dist.Parse("exp(" + every.Mean().String() + ")"))
 		}
+		if p.HasRandomPhases() { // and so would periodic clients
+			p.Think = dist.Must(dist.Exponential(p.Think.Mean()))
+		}
 		got := NewRunner(&p, Postures(), Parts{}).Trial(i)
 		whole, start := p, p
 		whole.Horizon, start.Horizon = p.CountsUntil(), p.WarmUp

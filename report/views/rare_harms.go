@@ -64,7 +64,7 @@ func (v harmView) rate(k lease.Counter, row int) fencekit.RareRate {
 // isRarerThanYearly reports whether the upper limit of a rate is at most once a year. It is false for what only a
 // recording rules out, however long that is, if the trials lack a cause, and if the user has not said how busy the lock is.
 func isRarerThanYearly(r fencekit.RareRate) bool {
-	return r.HasPace && r.PerYear.High <= 1 && !r.IsBeyondRecording() && !r.IsUnreached()
+	return !r.LacksPace && r.PerYear.High <= 1 && !r.IsBeyondRecording() && !r.IsUnreached()
 }
 
 // compareHarm orders rates from the least to the most alarming. The order is: prevented, rarer than once a year,
@@ -78,7 +78,7 @@ func compareHarm(a, b fencekit.RareRate) int {
 			return []float64{1, r.PerYear.High}
 		case !r.IsKnown():
 			return []float64{2, math.Inf(1)}
-		case r.PerYear.Estimate > 1, r.IsFirm() && !r.HasPace:
+		case r.PerYear.Estimate > 1, r.IsFirm() && r.LacksPace:
 			return []float64{3, r.PerYear.Estimate}
 		}
 		return []float64{2, r.PerYear.High}

@@ -90,7 +90,7 @@ func (v harmView) yearlyMargin(rows []int) (sentences []string, row int) {
 			return []string{"these trials cannot show which margin is enough.", v.atMargin(best),
 				v.describeAborts(best)}, best
 		}
-		if !v.worstRate(best).HasPace {
+		if v.worstRate(best).LacksPace {
 			return v.perWriteVerdict(rows[0], best), best
 		}
 		verdict := "no margin up to " + v.marginText(last) + " is enough to make damage rarer than once a year."
