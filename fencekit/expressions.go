@@ -1,6 +1,7 @@
 package fencekit
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -20,11 +21,11 @@ import (
 // bindings holds what [lease.Params] cannot: expressions such as margin=lease/3, and the user's own parameters. Copies
 // of an experiment share the maps, so they are replaced and never modified.
 type bindings struct {
-	texts     map[string]string         // by name: each expression, and each value of an own parameter
-	templates map[string]*expr.Template // by name: the parsed expressions
-	files     map[string]dist.Source    // the recordings that they name, by fileKey
-	own       map[string]string         // the evaluated own parameters
-	err       error                     // of the last evaluation
+	texts     map[string]string          // by name: each expression, and each value of an own parameter
+	templates map[string]*expr.Template  // by name: the parsed expressions
+	files     map[string]*recordings.Set // by name: the recordings that the expression names
+	own       map[string]string          // the evaluated own parameters
+	err       error                      // of the last evaluation
 }
 
 // bind records the text of a parameter. The template is nil unless the text is an expression.
@@ -118,7 +119,7 @@ func (e *Experiment) assign(name, text string) error {
 		}
 	}
 	e.bindings.unbind(name)
-	return a.Set(&e.Params, text)
+	return a.SetFrom(&e.Params, text, e.files)
 }
 
 // readFiles reads the recordings of an expression once, for all its evaluations. Until the first of those, a scaled
@@ -128,15 +129,11 @@ func (e *Experiment) readFiles(a Parameter, text string) error {
 		return nil
 	}
 	*a.law(&e.Params) = dist.Dist{}
-	parser := recordings.ParserFor(a.Name, openFile)
-	read := parser.Read
-	parser.Read = func(name, column string) (dist.Source, error) {
-		s, err := read(name, column)
-		e.bindings.files = withEntry(e.bindings.files, fileKey(a, name, column), s)
-		return s, err
-	}
+	files := cmp.Or(e.files, recordings.NewSet())
+	e.bindings.files = withEntry(e.bindings.files, a.Name, files)
+	files.Read([]recordings.Value{{Parameter: a.Name, Text: text}}, openFile)
 	for _, call := range expr.Files(text) {
-		d, err := parser.Parse(call)
+		d, err := files.Parse(recordings.Value{Parameter: a.Name, Text: call})
 		if err != nil {
 			return parameterError(a.Name, text, err)
 		}
@@ -147,16 +144,12 @@ func (e *Experiment) readFiles(a Parameter, text string) error {
 	return nil
 }
 
-func fileKey(a Parameter, name, column string) string { return a.Name + "\n" + name + "\n" + column }
-
 // store sets a parameter to the result of its expression.
 func (e *Experiment) store(a Parameter, value string) (err error) {
 	if a.law == nil {
 		return a.set(&e.Params, value, nil)
 	}
-	parser := recordings.ParserFor(a.Name, nil)
-	parser.Read = func(name, column string) (dist.Source, error) { return e.bindings.files[fileKey(a, name, column)], nil }
-	*a.law(&e.Params), err = parser.Parse(value)
+	*a.law(&e.Params), err = e.bindings.files[a.Name].Parse(recordings.Value{Parameter: a.Name, Text: value})
 	return err
 }
 

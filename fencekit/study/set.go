@@ -96,8 +96,8 @@ func fixesBaseline(words []string, versus string) bool {
 }
 
 // idleInLeaseModel returns the parameters that have no effect in the sweep with some arguments.
-func (m Model) idleInLeaseModel(words []string) (names []string) {
-	g, _ := m.readGrid(words, sweepcache.For().Open) // the sweep reports an error
+func (m Model) idleInLeaseModel(words []string, inputs gridInputs) (names []string) {
+	g, _ := m.readGrid(words, inputs) // the sweep reports an error
 	for _, a := range fencekit.Parameters() {
 		isNamed := func(word string) bool { return strings.Contains(valueIn(word), a.Name) }
 		// An expression or a function may read it.

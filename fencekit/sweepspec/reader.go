@@ -2,11 +2,14 @@ package sweepspec
 
 import (
 	"errors"
+	"io"
 	"maps"
 	"slices"
+	"strings"
 
 	"fence/fencekit"
 	"fence/fencekit/lease"
+	"fence/fencekit/recordings"
 	"fence/internal/expr"
 	"fence/internal/sliceutil"
 )
@@ -22,6 +25,7 @@ type Reader struct {
 	Filed        map[string]bool       // the names that the parameter file sets
 	Computed     []string              // the parameters that Resolve sets, since they may depend on others
 	Combinations []fencekit.Experiment // set by Combine
+	Opened       []string              // the files that were read, or taken from the experiment's Files
 
 	values map[string]string // the arguments of Set
 }
@@ -30,7 +34,10 @@ type Reader struct {
 func (r *Reader) ReadFile(name string, open fencekit.Opener) (err error) {
 	p := &r.Experiment.Params
 	before := *p
-	r.Filed, err = fencekit.ReadParams(p, name, open)
+	r.Filed, err = fencekit.ReadParams(p, name, func(file string) (io.ReadCloser, error) {
+		r.Opened = append(r.Opened, file)
+		return open(file)
+	})
 	// The rate of a recording is left to Resolve, because a later argument may replace the recording or give a rate.
 	if !r.Filed["pause-rate"] {
 		p.PauseRate = before.PauseRate
@@ -44,20 +51,35 @@ func (r *Reader) ReadFile(name string, open fencekit.Opener) (err error) {
 	return err
 }
 
-// Set gives a parameter one value, which may be an expression. If open is nil, recordings are read from the file
-// system. Those of an expression always are.
-func (r *Reader) Set(name, text string, open fencekit.Opener) error {
+// files returns the set in which the experiment keeps its recordings.
+func (r *Reader) files() *recordings.Set {
+	if r.Experiment.Files() == nil {
+		r.Experiment.UseFiles(recordings.NewSet())
+	}
+	return r.Experiment.Files()
+}
+
+// readRecordings reads the files that some values of a parameter name, unless the experiment has them already. An error
+// in a file is left to the call that needs its values.
+func (r *Reader) readRecordings(name string, texts []string, open fencekit.Opener) {
+	values := sliceutil.Map(texts, func(text string) recordings.Value {
+		return recordings.Value{Parameter: name, Text: strings.TrimSpace(text)}
+	})
+	opened, _ := r.files().Read(values, open)
+	r.Opened = append(r.Opened, opened...)
+}
+
+// Set gives a parameter one value, which may be an expression. Its recordings are read from the file system, unless the
+// experiment has them already.
+func (r *Reader) Set(name, text string) error {
+	files := r.files()
 	if r.values == nil {
 		r.values = map[string]string{}
 	}
 	r.values[name] = text
 	scratch := r.Experiment                                   // a failed attempt may leave a wrong value behind
 	if a, err := fencekit.LookupParameter(name); err == nil { // otherwise it may be one of the user's own
-		if open == nil {
-			err = a.Set(&scratch.Params, text)
-		} else {
-			err = a.SetWith(&scratch.Params, text, open)
-		}
+		err = a.SetFrom(&scratch.Params, text, files)
 		if err == nil {
 			r.Experiment = scratch
 		}
@@ -73,7 +95,10 @@ func (r *Reader) Set(name, text string, open fencekit.Opener) error {
 }
 
 // Vary adds an axis. Combine checks its name and its values.
-func (r *Reader) Vary(x fencekit.Axis) { r.Axes = append(r.Axes, x) }
+func (r *Reader) Vary(x fencekit.Axis) {
+	r.files() // the combinations that are checked and those that run must share them
+	r.Axes = append(r.Axes, x)
+}
 
 // Varies reports whether a parameter has an axis.
 func (r *Reader) Varies(name string) bool {

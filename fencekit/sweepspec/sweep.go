@@ -10,7 +10,6 @@ import (
 	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/fencekit/protocol"
-	"fence/internal/expr"
 	"fence/internal/sliceutil"
 	"fence/internal/sweep"
 	"fence/internal/usererr"
@@ -181,13 +180,9 @@ func (g *Grid) read(w word, open fencekit.Opener) (err error) {
 	if err != nil {
 		return err
 	}
-	for _, value := range x.Values {
-		if len(x.Values) > 1 || expr.Contains(value) { // the experiment opens these files without open
-			ReadFiles(w.name, value, open)
-		}
-	}
+	g.readRecordings(w.name, x.Values, open)
 	if len(x.Values) == 1 {
-		return g.Set(w.name, x.Values[0], open)
+		return g.Set(w.name, x.Values[0])
 	}
 	g.Vary(x)
 	return nil
