@@ -289,29 +289,6 @@ func describeSearches(f frame.Frame) string {
 	return oldCounts.ReplaceAllString(common+textutil.Join(ends, "or"), "")
 }
 
-// describeFaults returns the phrase on the faults of the runs. It names the rows of a fault that not all of them have.
-func describeFaults(f frame.Frame) string {
-	const mostNamed = 3
-	scoped := func(n frame.Note) string { return evidence.WithScope(f, n) }
-	notes := evidence.FindNotes(f, evidence.Faults)
-	if len(notes) > mostNamed {
-		return " with various faults"
-	}
-	phrases := sliceutil.Map(notes, scoped)
-	sources := evidence.ListSources(f.Notes(), scoped)
-	plain := evidence.ListSources(f.Notes(), func(n frame.Note) string { return n.Text })
-	if _, err := f.Column("sources"); err == nil && sources != plain { // that column names the faults of each row
-		sources = "faults from among " + plain
-	}
-	if sources != "" {
-		phrases = append(phrases, sources)
-	}
-	if len(phrases) == 0 {
-		return ""
-	}
-	return " with " + textutil.Join(phrases, "or")
-}
-
 // CountTrials returns the number of trials or runs that some rows rest on, such as "20 runs".
 func CountTrials(notes []frame.Note) string {
 	notes = evidence.OfKind(notes, evidence.Trials)

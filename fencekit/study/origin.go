@@ -227,6 +227,12 @@ func (o origin) text(key string) string {
 	return ""
 }
 
+// commandWords returns the words of the command, which include the names of its flags or arguments.
+func (o origin) commandWords() []string {
+	words := strings.FieldsFunc(o.text("command"), func(r rune) bool { return strings.ContainsRune(` ="'`, r) })
+	return sliceutil.Map(words, func(word string) string { return strings.TrimPrefix(word, "--") })
+}
+
 // inputs returns the input files that the origin records.
 func (o origin) inputs() (inputs []sweepspec.Input) {
 	if json.Unmarshal([]byte(o.text("inputs")), &inputs) != nil {

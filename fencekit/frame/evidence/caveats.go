@@ -142,9 +142,10 @@ func keepLargest(notes []frame.Note) (kept []frame.Note) {
 	return kept
 }
 
-// identity returns equal values for notes that state the same caveat.
+// identity returns equal values for notes that state the same caveat. The texts of those differ if they include its
+// size. The value of a [Source] is no size, but its position in a list.
 func identity(n frame.Note) frame.Note {
-	if n.Value != 0 {
+	if n.Value != 0 && n.Kind != Source {
 		return frame.Note{Kind: n.Kind}
 	}
 	return frame.Note{Kind: n.Kind, Text: n.Text}
