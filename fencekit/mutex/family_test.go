@@ -169,3 +169,17 @@ func TestShortRunsDoNotJudgeLiveness(t *testing.T) {
 		t.Errorf("got %v, %v", v, r.Verdict)
 	}
 }
+
+func TestCostsNameTheLoadThatAllRowsShare(t *testing.T) {
+	sizes := protocol.Sizes(2, 3)
+	for want, settings := range map[string][]protocol.Setting{
+		"the load is full": sizes,
+		"the load is 0":    protocol.Vary(sizes, "load", "0"),
+		"the load is 0.05": protocol.Vary(sizes, "load", "0.05"),
+		"":                 protocol.Vary(sizes, "load", "0.05", "1"),
+	} {
+		if got := Family.SharedLoad("token-ring", settings); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

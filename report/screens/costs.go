@@ -38,6 +38,9 @@ func Costs(family *protocol.Family, q protocol.Question, f frame.Frame, options 
 	if options.Seed > 1 {
 		runs += fmt.Sprintf(" from seed %d", options.Seed)
 	}
+	if load := family.SharedLoad(t.Plain("algorithm", 0), options.Settings); load != "" {
+		runs += "; " + load
+	}
 	b := &document.Brief{Ran: "Means of " + runs + "; " + trace.Program,
 		More: "--all shows the 95 % intervals, and the other measures."}
 	b.Answer, b.Detail = t.answer()
