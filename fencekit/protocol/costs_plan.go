@@ -20,7 +20,7 @@ import (
 
 // planned checks the options, fills in what they leave out, and returns the rows without their sums.
 func (f *Family) planned(o *CostOptions) ([]cost, error) {
-	o.Runs = cmp.Or(o.Runs, defaultRuns)
+	o.Runs = cmp.Or(o.Runs, DefaultRuns)
 	if o.Runs < 0 {
 		return nil, pkg.Errorf("%s: runs = %d: must be 1 or more", f.Name, o.Runs)
 	}

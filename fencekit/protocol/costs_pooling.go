@@ -28,7 +28,7 @@ func (f *Family) withPoolingNotes(table frame.Frame, rows []*cost, runs int) fra
 		}
 		table = withSums(table, m.Name, 2*len(f.Measures), func(row int) *means.Cell { return rows[row].cell(m, i) })
 		table = withSums(table, difference, 2*len(f.Measures), func(row int) *means.Cell {
-			return rows[row].differenceCell(m, i)
+			return rows[row].poolableDifference(m, i)
 		})
 		weigh(m.Name, func(r *cost) float64 {
 			if m.Over != "" {
@@ -49,13 +49,14 @@ func (f *Family) withPoolingNotes(table frame.Frame, rows []*cost, runs int) fra
 	return table
 }
 
-// differenceCell returns the sums behind the difference of m, which is measure i. It returns nil if there is none, or
-// if it is no mean of the runs' differences because their exposures vary.
-func (r *cost) differenceCell(m Measure, i int) *means.Cell {
-	if r.pairs == nil || r.isUnsettled || r.baseline.isUnsettled || m.Ratio != nil && (m.Over != "" || m.Share) {
+// poolableDifference returns the sums behind the difference of m, which is measure i. It returns nil if there is none,
+// or if it is no mean of the runs' differences because their exposures vary.
+func (r *cost) poolableDifference(m Measure, i int) *means.Cell {
+	exposuresVary := m.Ratio != nil && (m.Over != "" || m.Share)
+	if !r.hasDifferences() || exposuresVary {
 		return nil
 	}
-	return &means.Cell{Kind: m.kind(), IsDifference: true, Unseen: r.cell(m, i).Unseen, Values: r.pairs[i].differences}
+	return r.differenceCell(m, i)
 }
 
 // withSums stores the sums behind the cells of a column, if the table has it and is not very large. columns is the

@@ -84,10 +84,10 @@ func Example() {
 	// check: <nil>
 	// complete: Violated: P1 announces 2 of 3
 	// complete: OK: it holds in all 13 states
-	// The costs of counting who is there are based on 20 runs
+	// The costs of counting who is there are based on 50 runs
 	// algorithm  twin   n  messages  messages_low  messages_high  messages_formula  runs
-	// patient    false  2         1             1              1                 1    20
-	// patient    false  8         7             7              7                 7    20
-	// hasty      true   2         1             1              1                 -    20
-	// hasty      true   8         7             7              7                 -    20
+	// patient    false  2         1             1              1                 1    50
+	// patient    false  8         7             7              7                 7    50
+	// hasty      true   2         1             1              1                 -    50
+	// hasty      true   8         7             7              7                 -    50
 }

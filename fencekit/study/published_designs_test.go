@@ -46,7 +46,7 @@ func TestGrayAndCheriton(t *testing.T) {
 		return s.Left + time.Duration(-math.Log(1-s.Random())/s.Float("reads")*1e9)
 	})
 	table := With(onDemand, Param("reads", "0.864")).SweepFamily(&locks.Family, "algorithm=plain", "n=1", "lead=5h",
-		"write-every=0s", "delay=0s", "expiry=seen", "renew=on-demand", "lease=1s,10s,30s")
+		"write-every=0s", "delay=0s", "expiry=seen", "renew=on-demand", "lease=1s,10s,30s", "runs=20")
 	perHour := func(term float64) float64 { return 3600 / (term + 1/reads) }
 	wantEstimates(t, table, "renewals_per_hour", 0.01, perHour(1), perHour(10), perHour(30))
 }
@@ -70,7 +70,7 @@ func TestChenTouegAndAguilera(t *testing.T) {
 	fresh := Timing("fresh", func(s Seen) time.Duration { return s.Duration("bound") - s.Now%time.Second })
 	table := With(beat, fresh, Param("bound", "2s")).SweepFamily(&locks.Family, "algorithm=plain", "n=1", "lead=5h",
 		"write-every=0s", "think=0s", "delay=exp(20ms)", "lose=renew", "lose-p=0.01", "timeout=500ms",
-		"renew=beat", "lease=fresh", "bound=1050ms,1100ms,1500ms,2050ms")
+		"renew=beat", "lease=fresh", "bound=1050ms,1100ms,1500ms,2050ms", "runs=20")
 	var exact []float64
 	for _, bound := range []float64{1.05, 1.1, 1.5, 2.05} {
 		exact = append(exact, mistakesPerHour(bound, 0.01, 0.02))
@@ -104,7 +104,8 @@ func TestTakeoversAgreeWithAdvise(t *testing.T) {
 		for _, needed := range preset.Curve(1000) {
 			sum += needed
 		}
-		table := SweepFamily(&locks.Family, "algorithm="+name, "lead=10h", "write-every=0s", "crash-every=exp(2h)")
+		table := SweepFamily(&locks.Family, "algorithm="+name, "lead=10h", "write-every=0s", "crash-every=exp(2h)",
+			"runs=20")
 		t.Run(name, func(t *testing.T) { wantEstimates(t, table, "takeover_s", 0.1, sum.Seconds()/1000) })
 	}
 }
@@ -126,7 +127,7 @@ func TestChubbyGraceOutlastsAFailover(t *testing.T) {
 	testenv.Slow(t)
 	table := With(Param("grace", "45s")).SweepFamily(&locks.Family, "algorithm=plain", "lead=1h", "lease=12s",
 		"renew=lease-2s", "retry=500ms", "check=clock", "deadline=lease+grace", "grace=0s,15s,45s", "restart-ttl=yes",
-		"failover-every=exp(10m)", "failover-takes=20s")
+		"failover-every=exp(10m)", "failover-takes=20s", "runs=20")
 	lost, leaderless := floats(table, "lost_per_hour"), floats(table, "leaderless_pct")
 	if !(lost[0] > lost[1] && lost[1] > 1 && lost[2] < 0.2) {
 		t.Errorf("lost per hour: %v, want next to none with a grace of 45 s", lost)
@@ -145,7 +146,7 @@ func TestCheckpointsLieBetweenKeepingAndRestartingALease(t *testing.T) {
 	})
 	table := With(saved, Param("checkpoint", "5s")).SweepFamily(&locks.Family, "algorithm=plain", "lead=10h", "look=5s",
 		"write-every=0s", "lease=60s", "renew=lease/3", "crash-every=exp(1h)", "failover-every=exp(60s)",
-		"restart-ttl=no,saved,yes")
+		"restart-ttl=no,saved,yes", "runs=20")
 	if s := floats(table, "takeover_s"); !(s[0] < s[1] && s[1] < s[0]+5 && s[2] > s[0]+30) {
 		t.Errorf("takeovers take %v s, want about 52, 54 and 93", s)
 	}

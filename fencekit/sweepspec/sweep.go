@@ -239,7 +239,7 @@ func ReadCosts(f *protocol.Family, texts []string, files *protocol.FileReader) (
 		return c, err
 	}
 	o := &c.Options
-	o.Runs, o.Judged = Runs, true
+	o.Runs, o.Judged = protocol.DefaultRuns, true
 	var set []word
 	seed := "1"
 	named := false // the words name the algorithms one by one
@@ -309,9 +309,6 @@ func SetRows(o *protocol.CostOptions, rows string) error {
 	}
 	return nil
 }
-
-// Runs is the default number of runs for each row of a sweep of a family.
-const Runs = 20
 
 // read combines every setting with each value of a knob.
 func (c *Costs) read(w word) error {

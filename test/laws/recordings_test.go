@@ -57,9 +57,8 @@ var recordedSweeps = map[string]recordedSweep{
 		parts := sweepLease(pauses, "trials=%d seed=%d..%d", 500*times, 4*seed, 4*seed+3)
 		return parts.GroupBy("margin").Mean(columns...)
 	}},
-	// Half of overlap_s_per_hour comes from events that most sweeps of 16 runs lack. Its intervals then miss with the
-	// true distribution too, so they say nothing about recordings.
-	"locks": {[]string{"lost_per_hour", "stale_per_hour"}, []string{"lost_per_hour_diff"},
+	"locks": {[]string{"lost_per_hour", "stale_per_hour", "overlap_s_per_hour"},
+		[]string{"lost_per_hour_diff", "overlap_s_per_hour_diff"},
 		func(pauses []string, seed, times int, columns []string) study.Table {
 			words := fmt.Sprintf("algorithm=plain n=2 lease=3s,4s renew=1s lead=10m write-every=2s versus=lease:3s "+
 				"pause-every=exp(5s) runs=%d seed=%d", 16*times, seed)

@@ -1,7 +1,8 @@
 // Package means chooses the confidence interval for the mean of a sample whose distribution is not known: a user's
-// metric, a family's measure or a column of a frame. All three use it, so the same values get the same interval.
+// metric, a family's measure or a column of a frame.
 //
 // The interval is Student's t, unless the values record a few events. [fence/fencekit/frame.Mean] documents the rule.
+// A family has few runs, so its [Cell] also allows for runs that the sample lacks.
 package means
 
 import (

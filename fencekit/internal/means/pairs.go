@@ -60,11 +60,10 @@ func (p *Pairs) areCounts(kind Kind) bool {
 // "Construction of confidence limits about effect measures: a general approach", Statistics in Medicine 27, 2008. If an
 // estimate is NaN, the result has only limits.
 func Subtract(a, b interval.Interval) interval.Interval {
-	length := func(x, y float64) float64 { return math.Sqrt(float64(x*x) + float64(y*y)) }
 	d := a.Estimate - b.Estimate
 	if math.IsNaN(d) {
 		return interval.Interval{Estimate: d, Low: a.Low - b.High, High: a.High - b.Low}
 	}
-	return interval.Interval{Estimate: d, Low: d - length(a.Estimate-a.Low, b.High-b.Estimate),
-		High: d + length(a.High-a.Estimate, b.Estimate-b.Low)}
+	return interval.Interval{Estimate: d, Low: d - inQuadrature(a.Estimate-a.Low, b.High-b.Estimate),
+		High: d + inQuadrature(a.High-a.Estimate, b.Estimate-b.Low)}
 }

@@ -82,6 +82,9 @@ const fewestUsual = 10
 // IsAllZero reports whether there are values, and all are 0.
 func (s *Sums) IsAllZero() bool { return s.N > 0 && s.zeros == s.N }
 
+// spread returns the distance from the smallest value to the largest.
+func (s *Sums) spread() float64 { return s.max.value - s.min.value }
+
 // mostlyZero reports whether at least half of the values are 0.
 func (s *Sums) mostlyZero() bool { return 2*s.zeros >= s.N }
 

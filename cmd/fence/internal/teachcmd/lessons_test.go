@@ -26,8 +26,8 @@ func TestLessonsShowTheirSentences(t *testing.T) {
 func TestCostsMarkRunsThatHang(t *testing.T) {
 	WantTexts(t, map[string][]string{
 		"costs deadlock --algorithms ignore,banker -n 2,8 --runs 6": {"ignore 8 6 of 6 - ", "banker 8 0 of 6", "left waiting"},
-		"costs deadlock --algorithms ignore -n 2 --set contention=0.5 -f svg": {"For “ignore”, 10 of 20 runs hang",
-			"Rings mark"},
+		"costs deadlock --algorithms ignore -n 2 --set contention=0.5 --runs 20 -f svg": {
+			"For “ignore”, 10 of 20 runs hang", "Rings mark"},
 		"costs termination -n 2,4 --runs 2 -f svg": {">“tanenbaum” is not drawn, " +
 			"because 4 of 4 runs hang.<"},
 	})
