@@ -26,8 +26,8 @@ type replayModel struct {
 	truth func(hosts []hostTimeline) float64
 	// ask returns the answer for a recording. effort multiplies the trials or runs.
 	ask func(t *testing.T, path string, seed, effort int) frame.Limits
-	// isCostly is true if the model needs seconds for an answer. Only the long size tries it in full.
-	isCostly bool
+	// isSlow is true if the model needs seconds for a precise answer. Below the long size, it gets the formats by turns.
+	isSlow bool
 }
 
 const replayJob = "lease=10s work=uniform(1s,3s) gap=25ms"
@@ -53,12 +53,12 @@ var replayModels = []replayModel{
 	{name: "rare", truth: trueUnlocked, ask: func(_ *testing.T, path string, seed, effort int) frame.Limits {
 		return sweepUnprotected("pause=file(%s) seed=%d trials=%d sampling=rare", path, seed, 2048*effort)
 	}},
-	{name: "holds", isCostly: true, truth: trueUnlocked,
+	{name: "holds", isSlow: true, truth: trueUnlocked,
 		ask: func(_ *testing.T, path string, seed, effort int) frame.Limits {
 			const words = replayJob + " n=1 holds=500 writes=1 pause=file(%s) seed=%d runs=%d"
 			return unlockedIn(sweepLocks(words, path, seed, 20*effort))
 		}},
-	{name: "leader", truth: trueLosses,
+	{name: "leader", isSlow: true, truth: trueLosses,
 		ask: func(_ *testing.T, path string, seed, effort int) frame.Limits {
 			// With two standbys, one is nearly always outside a spell, as the oracle assumes.
 			const words = "n=3 lease=10s renew=2s look=2s lead=30m write-every=0s pause=file(%s) seed=%d runs=%d"
@@ -127,7 +127,7 @@ func TestEveryModelReplaysEveryFormat(t *testing.T) {
 				effort = 1
 			}
 			formats := formatsOf(hosts)
-			if model.isCostly && !testenv.Long() {
+			if model.isSlow && !testenv.Long() {
 				formats = formats[i%len(formats):][:1]
 			}
 			for _, format := range formats {
@@ -186,7 +186,7 @@ func TestIntervalsCoverFreshTimelines(t *testing.T) {
 		fresh = 102
 	}
 	for _, model := range replayModels {
-		if model.isCostly && !testenv.Long() {
+		if model.name == "holds" && !testenv.Long() { // it takes minutes
 			continue
 		}
 		t.Run(model.name, func(t *testing.T) {
