@@ -43,7 +43,8 @@ func incidents() []protocol.Algorithm {
 		incident("", "jepsen-etcd", 5, []string{NoLostUpdate},
 			"etcd: paused servers starve the renewals (jepsen.io/analyses/etcd-3.4.3)",
 			`lease=2s renew=667ms queue=session wake-dead=yes on-loss=continue timeout=1m look=1m
-			holds=10 think=0s read=plain work=uniform(0s,2s) writes=1 outages=5 outage-hits=2 outage-kind=hold`),
+			holds=10 think=0s read=plain work=uniform(0s,2s) writes=1
+			outages=5 outage=5s outage-hits=2 outage-kind=hold`),
 	}
 }
 

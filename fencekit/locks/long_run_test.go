@@ -83,8 +83,8 @@ func TestFirstHalvesOfScriptedRuns(t *testing.T) {
 func TestAbridgedLogsGiveTheSameHalves(t *testing.T) {
 	logged := Family
 	logged.Title = "a modified family, which gets no shortcuts"
-	for _, knobs := range []string{"P1.write-every=100ms", "P1.renew=200ms"} { // P1 leads first, and soon quits
-		knobs += " lead=2m lease=3s renew=1s P1.start=0s start=500ms P1.quit=40s"
+	for _, knobs := range []string{"P1.write-every=100ms", "P1.renew=200ms"} { // P1 leads first, but not for long
+		knobs += " lead=2m warm-up=0s lease=3s renew=1s P1.start=0s start=500ms P1.revoke-after=40s P1.think=1h"
 		got := evidence.Caveats(costsOf(t, &Family, "plain", 2, 6, knobs))
 		want := evidence.Caveats(costsOf(t, &logged, "plain", 2, 6, knobs))
 		isUnsettled := func(c evidence.Caveat) bool { return c.Fact == evidence.UnsettledCaveat("", 0, 0, "").Fact }
@@ -207,6 +207,65 @@ func TestLeadersOfRedlockThatAgeTooSlowlyGetACaveat(t *testing.T) {
 		notes := frame.Must(table.Column("lost_per_hour")).Notes(0)
 		if got := evidence.OfKind(notes, evidence.Warning) != nil; got != want {
 			t.Errorf("%s: caveat = %v, want %v: %v", knobs, got, want, notes)
+		}
+	}
+}
+
+// A long run is the oracle. Without a warm-up, a short one misses the takeovers that began before it.
+func TestShortRunsHaveTheRatesOfLongOnes(t *testing.T) {
+	testenv.Slow(t)
+	const crashes = "write-every=0s crash-every=exp(5m) "
+	long := costsOf(t, &Family, "etcd", 3, 40, crashes+"lead=4h")
+	short := costsOf(t, &Family, "etcd", 3, 1500, crashes+"lead=1m")
+	for _, column := range []string{"leaderless_pct", "takeover_s"} {
+		got, want := short.Limits(column, 0), long.Limits(column, 0)
+		if !(got.High >= want.Low && got.Low <= want.High) {
+			t.Errorf("%s: short runs give %v, and long ones %v", column, got, want)
+		}
+	}
+	biased := costsOf(t, &Family, "etcd", 3, 1500, crashes+"lead=1m warm-up=0s").Limits("leaderless_pct", 0)
+	if want := long.Limits("leaderless_pct", 0); biased.High >= want.Low {
+		t.Errorf("without a warm-up, got %v, want less than %v", biased, want)
+	}
+}
+
+func TestASingleRunRepeatsOneOfASweep(t *testing.T) {
+	const crashes = "lease=6s renew=2s write-every=0s crash-every=exp(1m) downtime=10s "
+	for _, knobs := range []string{crashes + "lead=1m", crashes + "lead=3m P1.lease=9s"} {
+		table := costsOf(t, &Family, "plain", 3, 1, knobs)
+		s := frame.Must(Family.WithWarmUp(t.Context(), "plain", setting(3, 1, knobs)))
+		l := frame.Must(Family.Run(t.Context(), "plain", s)).Log
+		if got, want := timesOf(l).warmUp, evidence.WarmUpsByRow(table)[0]; !slices.Equal([]time.Duration{got}, want) {
+			t.Errorf("%s: the run has a warm-up of %v, and the sweep %v", knobs, got, want)
+		}
+		if got, want := leadMeasures[0].Of(l), table.Limits("leaderless_pct", 0).Estimate; math.Abs(got-want) > 1e-9 {
+			t.Errorf("%s: the run has no leader for %v %% of the time, and the sweep for %v %%", knobs, got, want)
+		}
+	}
+}
+
+func TestAFaultThatCannotRecurComesInEveryRun(t *testing.T) {
+	const firstLeads, runs = "lead=5m write-every=0s P1.start=0s start=10s ", 6
+	table := costsOf(t, &Family, "etcd", 3, runs, firstLeads+"P1.crash-every=uniform(100s,120s) downtime=1h")
+	if got := frame.Must(frame.Col[int64](table, "takeovers"))[0]; got != runs {
+		t.Errorf("got %d takeovers, want %d", got, runs)
+	}
+	if got := table.Limits("takeover_s", 0).Estimate; !(got >= 40 && got <= 61) { // from lease − renew to lease
+		t.Errorf("the takeover lasts %v s, want 40 to 61", got)
+	}
+	table = costsOf(t, &Family, "etcd", 3, runs, firstLeads+"P1.pause-every=100s P1.pause=4m")
+	if got := table.Limits("lost_per_hour", 0).Estimate; math.Abs(got-12) > 1e-9 {
+		t.Errorf("got %v losses per hour, want 12, which is one in each run", got)
+	}
+}
+
+func TestAWarmUpThatIsTooLongIsRefused(t *testing.T) {
+	for knobs, want := range map[string]bool{
+		"crash-every=720h": true, "crash-every=720h warm-up=0s": false, "crash-every=exp(720h)": false,
+	} {
+		_, err := Family.WithWarmUp(t.Context(), "kubernetes", setting(3, 1, "lead=10m "+knobs))
+		if got := err != nil; got != want {
+			t.Errorf("%s: got the error %v, want a refusal: %v", knobs, err, want)
 		}
 	}
 }

@@ -53,7 +53,7 @@ var violationCounters = map[string]string{
 // isOnlyInAddedTime reports whether all violations of a rule fall outside the judged time of a run.
 func isOnlyInAddedTime(l *trace.Log, rule string) bool {
 	name, isBuiltIn := violationCounters[rule]
-	if times := timesOf(l); !isBuiltIn || times.lead == 0 || times.addedWarmUp() == 0 {
+	if times := timesOf(l); !isBuiltIn || times.lead == 0 || times.addedWarmUp()+times.coolDown == 0 {
 		return false
 	}
 	before, _ := auditedToJudgedStart(l).Get(name)

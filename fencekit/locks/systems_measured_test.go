@@ -30,6 +30,8 @@ type experiment struct {
 	fault  string
 	length time.Duration
 	knobs  string // further ones
+
+	isDeployment bool // its timings are those that a variant of the system runs with
 }
 
 // knobsOf returns the knobs that a user would set to simulate a lease.
@@ -38,7 +40,6 @@ func knobsOf(l *renewal.Lease) string {
 		"none"))}
 	k.addIf(l.Renewals == 0, "renew=%v", l.Retry)
 	k.addIf(l.Deadline > 0, "deadline=%v", l.Deadline)
-	k.addIf(l.Look.IsZero(), "look=uniform(renew,2.2*renew)")
 	return strings.Join(k, " ")
 }
 
@@ -67,7 +68,11 @@ func (x experiment) run(t *testing.T, seed uint64, quantile float64) (l *trace.L
 		"cut":   fmt.Sprintf("|at %v hold P1 <-> svc; at %v release P1 <-> svc", at, at+x.length),
 	}[x.fault]
 	lead := at + x.length + 3*(x.Lasts+x.Delay) + 10*time.Second
-	return run(t, x.Name, 3, seed, fmt.Sprintf("%s lead=%v write-every=0s delay=uniform(1ms,2ms) P1.start=%v "+
+	simulate := run
+	if x.isDeployment {
+		simulate = runUncorrected
+	}
+	return simulate(t, x.Name, 3, seed, fmt.Sprintf("%s lead=%v write-every=0s delay=uniform(1ms,2ms) P1.start=%v "+
 		"start=uniform(%v,%v) %s %s", knobsOf(&x.Lease), lead, start, start+x.Retry, start+4*x.Retry, x.knobs,
 		fault)), at
 }

@@ -20,6 +20,7 @@ func failuresOf(t *testing.T, x experiment, isGuarded bool) (failures []string) 
 	for _, d := range afterPasting(x.Name, &x.Lease) {
 		y := x
 		y.Lease = d.runs(x.Lease)
+		y.isDeployment = true
 		if isGuarded && hasTwoLeaders(t, x.Name, y.Lease, 0) {
 			failures = append(failures, d.risk+": two leaders")
 		}

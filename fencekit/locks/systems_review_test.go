@@ -31,10 +31,10 @@ func TestTiesAgreeWithAdvise(t *testing.T) {
 		}
 		want := p.Retry
 		if p.Renewals > 0 {
-			want = 24 * time.Second / time.Duration(p.Renewals)
+			want = 36 * time.Second / time.Duration(p.Renewals)
 		}
-		if got := evaluated(t, p.Name, "lease=24s")["renew"]; got != want.String() {
-			t.Errorf("%s with a lease of 24s: renew = %s, want %v", p.Name, got, want)
+		if got := evaluated(t, p.Name, "lease=36s")["renew"]; got != want.String() {
+			t.Errorf("%s with a lease of 36s: renew = %s, want %v", p.Name, got, want)
 		}
 	}
 }
@@ -90,28 +90,28 @@ func TestIndependentTimingsAreReviewed(t *testing.T) {
 		{"kubernetes", "lease=10s", "lease = 10s: must be above deadline = 10s"},
 		{"kubernetes", "lease=12s", "Unsafe"},
 		{"kubernetes", "lease=13s", ""},
-		{"kubernetes", "lease=15.9s", "counts as 15 s"},
+		{"kubernetes", "lease=15.9s", ""},
 		{"kubernetes", "deadline=2.4s", "deadline = 2.4s: must be above 2.4s"},
 		{"kubernetes", "lease=137s deadline=107s retry=26s", "retry is the wait after a failed renewal"},
 		{"consul", "lease=15s", "It is twice the TTL"},
-		{"consul", "lock-delay=5m", "counts as 60 s"},
-		{"etcd", "lease=1s", "counts as 2 s"},
+		{"consul", "lock-delay=5m", ""},
+		{"etcd", "lease=1s", ""},
 		{"zookeeper", "lease=60s", "maxSessionTimeout"},
 		{"kafka", "lease=4s", "the brokers refuse"},
 		{"kafka", "work=400s", "max.poll.interval.ms"},
 		{"redlock", "delay=250ms", "longer than timeout = 400ms"},
 		{"etcd", "system=none", ""},
-		{"sqs", "lease=13h", "up to 12 hours"},
-		{"kubernetes", "renew=1s", "also set look="},
-		{"kubernetes", "lease=3s deadline=lease*2/3 renew=lease*2/15 look=uniform(renew,2.2*renew)", ""},
+		{"sqs", "lease=13h", ""},
+		{"kubernetes", "renew=1s", ""},
+		{"kubernetes", "lease=3s deadline=lease*2/3 renew=lease*2/15", ""},
 		{"kubernetes", "renew=0s", ""},
 		{"openshift", "P2.lease=1m", "P2: "},
 		{"dynamodb", "lease=9s", "the lock client throws"},
 		{"dynamodb", "lease=10s", ""},
 		{"kafka", "lease=3s", "must be below lease"},
 		{"kafka", "lease=6s", ""},
-		{"patroni", "lease=25s", "ttl 25 s, loop_wait 5 s and retry_timeout 10 s"},
-		{"patroni", "lease=5s", "ttl 20 s, loop_wait 1 s and retry_timeout 9 s"},
+		{"patroni", "lease=25s", ""},
+		{"patroni", "lease=5s", ""},
 		{"redisson-watchdog-starved", "lease=5s", "lease = 5s ends before the preset's renew = 10s"},
 		{"etcd", "lease=2s", ""},
 		{"plain", "lease=2s renew=3s", ""},

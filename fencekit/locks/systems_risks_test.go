@@ -11,7 +11,9 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/protocol"
 	"fence/fencekit/renewal"
+	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
 	"fence/internal/testenv"
 )
@@ -69,6 +71,14 @@ func afterPasting(system string, l *renewal.Lease) []deployment {
 	return sliceutil.Map(deployments(system), func(d deployment) deployment { return d.pasted(l) })
 }
 
+// runUncorrected is like run, for the timings of a deployment, which the modelled system might correct.
+func runUncorrected(t testing.TB, name string, n int, seed uint64, knobs string) *trace.Log {
+	f := Family
+	f.Presets = new(*f.Presets)
+	f.Presets.Correct = func(protocol.Setting) map[string]string { return nil }
+	return frame.Must(f.Run(t.Context(), name, setting(n, seed, knobs))).Log
+}
+
 // hasTwoLeaders reports whether two clients hold the lock at once in any of several runs in which the holder is cut
 // off. A job of 0 stands for a leader, whose work has no end.
 func hasTwoLeaders(t *testing.T, system string, l renewal.Lease, job time.Duration) bool {
@@ -90,7 +100,7 @@ func hasTwoLeaders(t *testing.T, system string, l renewal.Lease, job time.Durati
 		if l.Redlock {
 			knobs += " look=1s" // ten times fewer events
 		}
-		if count(run(t, system, 3, uint64(i+1), knobs+"|"+strings.Join(faults, "; ")), "both_held") > 0 {
+		if count(runUncorrected(t, system, 3, uint64(i+1), knobs+"|"+strings.Join(faults, "; ")), "both_held") > 0 {
 			return true
 		}
 	}

@@ -50,11 +50,12 @@ func (f *Family) planned(o *CostOptions) ([]cost, error) {
 			return nil, err
 		}
 		for _, given := range o.Settings {
-			if _, err := f.Config(name, given); err != nil {
+			if err := f.checkRow(name, given); err != nil {
 				return nil, err
 			}
 			s, _ := f.settle(a, given)
 			row := cost{index: len(rows), algorithm: a, given: given, setting: s, judged: o.Judged || o.EachRun}
+			row.corrections = f.corrections(a, given)
 			f.listRecordings(&row)
 			rows = append(rows, row)
 		}
@@ -88,7 +89,7 @@ func (f *Family) Suited(algorithms []string, settings []Setting) (suited []strin
 // whyUnsuited returns the family's reason, without the name of the algorithm, or nil.
 func (f *Family) whyUnsuited(algorithm string, settings []Setting) error {
 	for _, s := range settings {
-		_, err := f.Config(algorithm, s)
+		err := f.checkRow(algorithm, s)
 		if err == nil {
 			continue
 		}
@@ -177,6 +178,14 @@ func (r cost) text(parameter string) string {
 	return r.setting.Knobs[parameter]
 }
 
+// shown is like text, but returns the corrected value in place of a fixed one that the system has corrected.
+func (r cost) shown(parameter string) string {
+	if c, isCorrected := r.corrections[parameter]; isCorrected && sameValue(c.from, r.text(parameter)) {
+		return c.to
+	}
+	return r.text(parameter)
+}
+
 // describe names the row in an error message, by its algorithm and the other varied parameters.
 func (r cost) describe(varied []string) string {
 	names := sliceutil.Distinct(append([]string{algorithmParameter}, varied...))
@@ -250,7 +259,7 @@ func (f *Family) label(name string, rows []cost) frame.Column {
 		ms := func(r cost) float64 { return float64(r.setting.Duration(name)) / 1e6 }
 		c = frame.ColumnOf(name+"_ms", rows, ms).WithMeta(frame.Meta{Unit: "ms"})
 	default:
-		c = frame.ColumnOf(name, rows, func(r cost) string { return r.text(name) })
+		c = frame.ColumnOf(name, rows, func(r cost) string { return r.shown(name) })
 	}
 	return c.WithLabel(label).WithRole(frame.Role{Kind: frame.RoleParameter})
 }

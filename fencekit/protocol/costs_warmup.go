@@ -15,8 +15,9 @@ import (
 // term is over. Pilot runs measure that term. Their seeds are fixed, so all parts of a sweep get the same warm-up.
 
 const (
-	warmUpKnob = "warm-up"
-	pilotRuns  = 6
+	warmUpKnob   = "warm-up"
+	coolDownKnob = "cool-down"
+	pilotRuns    = 6
 )
 
 func (m measurement) hasAgingLeaders(row *cost) bool {
@@ -24,19 +25,65 @@ func (m measurement) hasAgingLeaders(row *cost) bool {
 	return age != nil && age(row.setting.N, row.setting.Knobs)
 }
 
-// warmUp gives an unusual row its warm-up, unless the user has set one.
-func (m measurement) warmUp(ctx context.Context, row *cost) error {
-	reader := m.family.Leadership
-	if _, isGiven := row.given.Knobs[warmUpKnob]; isGiven || !row.isUnusual || m.step > 0 || reader.LongestTerm == nil {
-		return nil
+// WithWarmUp returns a setting with the warm-up and the cool-down that [Family.Costs] chooses for it, so that a single
+// run repeats one of a sweep. It may simulate some pilot runs. A setting of [Family.Logged] stays as it is.
+func (f *Family) WithWarmUp(ctx context.Context, algorithm string, s Setting) (Setting, error) {
+	if f.Leadership.Padding == nil {
+		return s, nil
 	}
-	if row.setting.extra != nil { // it has the warm-up of its row
+	a, evaluated, err := f.evaluateKnobs(algorithm, s)
+	if err != nil {
+		return s, err
+	}
+	row := cost{algorithm: a, given: s, setting: evaluated}
+	m := measurement{family: f, runner: f.newRunner(ctx)}
+	if err := m.warmUp(ctx, &row); err != nil {
+		return s, err
+	}
+	for _, knob := range []string{warmUpKnob, coolDownKnob} {
+		if chosen := row.setting.Knobs[knob]; chosen != evaluated.Knobs[knob] {
+			s = s.With(knob, chosen)
+		}
+	}
+	return s, nil
+}
+
+// warmUp gives a row the warm-up and the cool-down that it needs, unless the user has set them.
+func (m measurement) warmUp(ctx context.Context, row *cost) error {
+	row.isUnusual = row.hasFunctions() || row.hasUnequalProcesses() || m.hasAgingLeaders(row)
+	reader := m.family.Leadership
+	isExtraRun := row.setting.extra != nil // it has the warm-up of its row
+	if reader.Padding == nil || m.step > 0 || isExtraRun {
 		return nil
 	}
 	enough := reader.LongestWarmUp(row.setting)
-	if enough == 0 {
+	row.hasLongRun = enough > 0
+	least, coolDown := reader.Padding(row.setting)
+	if _, isGiven := row.given.Knobs[coolDownKnob]; !isGiven && coolDown > 0 {
+		row.setting = row.setting.With(coolDownKnob, coolDown.String())
+	}
+	if _, isGiven := row.given.Knobs[warmUpKnob]; isGiven {
 		return nil
 	}
+	if row.isUnusual && row.hasLongRun {
+		if err := m.warmUpByPilots(ctx, row, enough); err != nil {
+			return err
+		}
+	}
+	if least <= row.setting.Duration(warmUpKnob) {
+		return nil
+	}
+	row.setting = row.setting.With(warmUpKnob, least.String())
+	if _, err := m.family.Config(row.algorithm.Name, row.setting); err != nil { // planned has checked all but its size
+		return pkg.Errorf("%s: a run needs a warm-up of %s to forget its start, which is too long to simulate; use "+
+			"shorter faults, and shorter or exponential intervals between them, or set warm-up",
+			row.describe(m.varied), timetext.Exact(least))
+	}
+	return nil
+}
+
+// warmUpByPilots gives an unusual row the longest term of its leaders as a warm-up, but no more than enough.
+func (m measurement) warmUpByPilots(ctx context.Context, row *cost, enough time.Duration) error {
 	row.isWarmedUp = true
 	for length := enough; length > time.Second; length = length / 4 * 3 {
 		terms, err := m.longestTerms(ctx, *row, length)

@@ -13,6 +13,7 @@ import (
 // knobs no longer say when the fault comes, as they would not in a new setting.
 func (f *Family) Override(logged Setting, changes map[string]string) Setting {
 	s := logged
+	s.isLogged = logged.isLogged && len(changes) == 0
 	s.Knobs = map[string]string{}
 	maps.Copy(s.Knobs, logged.Knobs)
 	for _, key := range slices.Sorted(maps.Keys(changes)) {

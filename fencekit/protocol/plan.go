@@ -24,7 +24,7 @@ func (f *Family) newPlan(algorithm string, s Setting) (*plan, error) {
 	if s.files == nil {
 		s = withFiles([]Setting{s})[0]
 	}
-	s, x, err := f.settleExpressions(a, s)
+	s, x, err := f.settleInForce(a, s)
 	if err != nil {
 		return nil, err
 	}

@@ -131,11 +131,11 @@ func TestSingleTakeoversAreNotLabelledAsMeans(t *testing.T) {
 }
 
 func TestCaptionsRepeatTheWarningsOfAFamily(t *testing.T) {
-	table := SweepFamily(&locks.Family, "algorithm=consul", "lease=5s,30s", "outages=1", "runs=2")
+	table := SweepFamily(&locks.Family, "algorithm=kafka", "lease=5s,30s", "outages=1", "runs=2")
 	_, caption, _ := table.Plot("lease", "sent").Words()
 	if !strings.Contains(caption, "these timings (lease 5 s)") || !strings.Contains(caption, "Requests fail at once") ||
 		strings.Contains(caption, "fence advise") ||
-		!strings.Contains(unwrapped(table.String()), "Consul refuses") {
+		!strings.Contains(unwrapped(table.String()), "the brokers refuse") {
 		t.Errorf("the figure says %q, and the table\n%v", caption, table)
 	}
 }

@@ -1,6 +1,7 @@
 package study
 
 import (
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -64,4 +65,17 @@ func TestLanesDrawAnyFamily(t *testing.T) {
 	if _, err := row.Lanes(1).Bytes("svg"); err != nil {
 		t.Error(err)
 	}
+}
+
+func TestLanesRepeatARowWithACorrectedLease(t *testing.T) {
+	table := SweepFamily(&locks.Family, "algorithm=etcd,patroni", "lease=1s,5s,30s", "runs=1")
+	for _, c := range []struct{ algorithm, lease string }{
+		{"etcd", "2s"}, {"etcd", "5s"}, {"patroni", "20s"}, {"patroni", "30s"},
+	} {
+		log, _ := table.Where("algorithm", c.algorithm).Where("lease", c.lease).Head(1).familyLog(1)
+		if _, s, _ := locks.Family.Logged(log.Header); s.Knobs["lease"] != c.lease {
+			t.Errorf("%s: the run has a lease of %s, want %s", c.algorithm, s.Knobs["lease"], c.lease)
+		}
+	}
+	table.Plot("lease", "messages").Save(filepath.Join(t.TempDir(), "messages.svg"))
 }

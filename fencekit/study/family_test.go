@@ -162,7 +162,7 @@ func TestACopyOfLocksKeepsItsMeasuresAndCallsFunctions(t *testing.T) {
 	f.Measures = append(slices.Clone(f.Measures),
 		protocol.Measure{Name: "renews", Of: protocol.Count(protocol.Is(trace.KindRenew))})
 	table := With(constantTiming("f", time.Second), Param("early", "-1s")).SweepFamily(&f,
-		"algorithm=plain", "lead=100s", "renew=f", "runs=1", "early=-1s,1s")
+		"algorithm=plain", "lead=100s", "warm-up=0s", "renew=f", "runs=1", "early=-1s,1s")
 	if got := floats(table, "renews")[0]; got < 100 || got > 110 { // an abridged log would have none
 		t.Errorf("got %v renewals in 110 s", got)
 	}

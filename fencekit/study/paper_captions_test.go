@@ -56,7 +56,7 @@ func TestCaptionsForAPaper(t *testing.T) {
 		"fault=at uniform(10s,12s) crash leader")
 	systems := SweepFamily(&locks.Family, "algorithm=kubernetes,etcd,consul", "lead=1h", "write-every=0s", "runs=6",
 		"crash-every=exp(20m)", "downtime=10s", "pause-every=exp(2m)", "pause=lognormal(2s,1.2)")
-	outages := SweepFamily(&locks.Family, "algorithm=kubernetes,etcd,consul", "lease=2s,5s,10s,30s", "lead=10m",
+	outages := SweepFamily(&locks.Family, "algorithm=kafka,etcd,zookeeper", "lease=4s,10s,30s,60s", "lead=10m",
 		"write-every=0s", "runs=2", "outage-every=exp(2m)", "outage=exp(5s)")
 	lossy := SweepFamily(&election.Family, "algorithm=raft,ring", "n=5", "loss=0,0.4", "runs=10", "until=3s")
 	rare := Sweep("sampling=rare", "margin=0s..2s/1s", "postures=check", "sources=pauses", "trials=500")

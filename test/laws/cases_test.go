@@ -10,6 +10,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/locks"
 	"fence/fencekit/study"
 	"fence/internal/testenv"
@@ -152,11 +153,11 @@ func TestANameOfAnotherModelGetsItsCounterpart(t *testing.T) {
 	}
 }
 
-func TestRegularCrashesNeedALongRun(t *testing.T) {
+func TestRegularCrashesGetAWarmUp(t *testing.T) {
 	for every, want := range map[string]bool{"2h": true, "uniform(0s,4h)": true, "exp(2h)": false} {
 		q := parse("algorithm=etcd n=3 runs=1 lead=1h write-every=0s crash-every=" + every)
-		if got := frame.Must(q.ask()).warnings; mentions(got, "depend on lead") != want {
-			t.Errorf("%v: got the warnings %q", q, got)
+		if got := evidence.WarmUpsByRow(frame.Must(q.ask()).Frame)[0]; (got != nil) != want {
+			t.Errorf("%v: got the warm-up %v", q, got)
 		}
 	}
 }

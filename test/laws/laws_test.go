@@ -81,9 +81,16 @@ func TestEqualFunctions(t *testing.T) {
 		if !q.isValid() || q["expiry"] == "seen-own" { // which refuses a function
 			return nil
 		}
-		q = q.with("timeout", q.resolved()["timeout"]) // a preset's timeout cannot follow a function for all requests
-		if q["lead"] != "" && q["warm-up"] == "" {     // only the function would get an automatic one
-			q = q.with("warm-up", "0s")
+		// A system does not correct a function. Neither do its poll period and all its timeouts follow one.
+		resolved := q.resolved()
+		for _, timing := range []string{"lease", "renew", "deadline", "lock-delay", "look", "timeout"} {
+			q = q.with(timing, resolved[timing])
+		}
+		value = resolved[name]
+		for _, padding := range []string{"warm-up", "cool-down"} { // the function would get other automatic ones
+			if q["lead"] != "" && q[padding] == "" {
+				q = q.with(padding, "0s")
+			}
 		}
 		return comparison{exact: true}.of(q, q.with(name, function).with(function, value))
 	}).check(t, turns, crashes)

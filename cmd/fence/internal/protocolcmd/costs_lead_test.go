@@ -15,7 +15,7 @@ func TestCostsOfALeaderSayWhatTheyRestOn(t *testing.T) {
 		"--set fence=strict":                    "refused",
 		"--set crash-every=1m":                  "This is based on",
 		"--seed 1000":                           " 1000",
-		"--set lease=1m":                        "depend on lead",
+		"--set lease=1m":                        "warm-up",
 		"--set outages=1":                       "effect of outages",
 		"--set raise=grant":                     "raise had no effect",
 		"--set raise=grant --set fence=lower":   "writes at once",
