@@ -14,12 +14,12 @@ type Cell struct {
 	IsDifference bool    // the values are paired differences
 	Scale        float64 // if not 0, converts the results to the unit of the column
 	Most         float64 // if not 0, caps the upper limit of an estimate that is not above it
-	// Unseen, if not 0, lets the limits allow for three events of this size that no run had. With Ratios, an event adds
-	// to the amount. In a difference, it has either sign. Otherwise it adds to a run's value or makes it 0; for a Share,
-	// it makes it 1 or 0. Unseen is infinite if no bound is known: the limits then follow from the events, if any.
+	// Unseen, if not 0, lets the limits allow for three events of this size that no run had. With Ratios, an event
+	// adds to the amount. In a difference, it has either sign. Otherwise it adds to a run's value or makes it 0; for a
+	// Share, it makes it 1 or 0. Unseen is infinite if no bound is known: the limits then follow from any events.
 	Unseen float64
 	Values Sums
-	// Ratios takes the place of Values if it has any run. A difference keeps the values of its two rows in these fields.
+	// Ratios takes the place of Values if it has any run. A difference keeps the values of its two rows here.
 	Ratios Ratios
 }
 

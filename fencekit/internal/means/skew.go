@@ -6,8 +6,8 @@ import (
 	"fence/fencekit/interval"
 )
 
-// A small sample of a skewed distribution usually lacks the far end of the tail. Its mean and its variance are then both
-// too small, so Student's t misses on that side far more often than it should.
+// A small sample of a skewed distribution usually lacks the far end of the tail. Its mean and its variance are then
+// both too small, so Student's t misses on that side far more often than it should.
 
 const (
 	// unseenRuns is how many runs of a kind a sample may lack by chance. It is the rule of three, at 95 %.
