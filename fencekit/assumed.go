@@ -53,7 +53,7 @@ func (e *Experiment) states(name string) bool {
 }
 
 // AllowAssumed lets the experiment run although a default completes one of its faults, or its default work is too long.
-// It is for arguments that were stored before these were refused.
+// It is for arguments that were stored before these were refused, and for controls that each move one parameter.
 func (e *Experiment) AllowAssumed() { e.allowsAssumed = true }
 
 // checkAssumed returns an error if the user has given half of a fault, or a lease that the default work overruns.

@@ -68,6 +68,29 @@ func TestControlsSetParameters(t *testing.T) {
 		nb.Selector("posture", "fencing"), nb.Selector("seed", "7"))
 }
 
+func TestAControlMayGiveHalfOfAFault(t *testing.T) {
+	for _, c := range []struct{ control, value, assumed string }{
+		{"pause-p", "0.1", "pause uniform(1s,17s)"},
+		{"pause-rate", "0.1", "pause uniform(1s,17s)"},
+		{"pause", "5s", "pause-p 0.29"},
+		{"step", "1s", "step-every exp(18s)"},
+	} {
+		e := fencekit.New()
+		e.Trials = 5
+		if c.control == "step" { // steps alone make no write late
+			nb.Check(e.Set("sources", "all"))
+		}
+		caption := ""
+		nb.Interact(func(in nb.Values) []any {
+			caption = drawLease(e, in)[1].(frame.Frame).Caption()
+			return nil
+		}, nb.Selector(c.control, c.value))
+		if !strings.Contains(caption, c.assumed) {
+			t.Errorf("%s: got %q, want %q in it", c.control, caption, c.assumed)
+		}
+	}
+}
+
 func ExampleRace() {
 	title, _, _ := Race(fencekit.New(), lease.Unprotected, lease.Fencing).Words()
 	fmt.Println(title)
