@@ -77,7 +77,7 @@ func TestPooledRareTrialsLowerTheLimitOfAnUnseenEvent(t *testing.T) {
 	testenv.Slow(t)
 	const column = "work_destroyed_per_write"
 	sweep := func(trials, seed int) Table {
-		return sweepWith(fmt.Sprintf("postures=check margin=2500ms pause=lognormal(20ms,1) sources=pauses "+
+		return sweepWith(fmt.Sprintf("postures=check margin=2500ms pause=lognormal(20ms,1) pause-p=0.29 sources=pauses "+
 			"sampling=rare trials=%d seed=first:%d", trials, seed))
 	}
 	all := Concat("", sliceutil.Map(sliceutil.UpTo(8), func(i int) Table { return sweep(2048, 1+2048*i) })...)
@@ -101,7 +101,7 @@ func TestReleasedSumsKeepTheirMeaning(t *testing.T) {
 		whole            Table
 	}{
 		{"rare", "posture", "work_destroyed_per_write",
-			sweepWith("postures=check pause=lognormal(20ms,1) sources=pauses sampling=rare trials=40960")},
+			sweepWith("postures=check pause=lognormal(20ms,1) pause-p=0.29 sources=pauses sampling=rare trials=40960")},
 		{"mutex", "algorithm", "handover_delay",
 			inParts(&mutex.Family, 1, 100, "algorithm=coordinator n=4 load=0.5")},
 	} {
@@ -127,7 +127,7 @@ func TestReleasedPartsStillPool(t *testing.T) {
 	const column = "work_destroyed_per_write"
 	pooled := read("rare").GroupBy("posture").Mean(column, "trials")
 	got := pooled.f.Limits(column, 0)
-	want := sweepWith("postures=check pause=lognormal(20ms,1) sources=pauses sampling=rare "+
+	want := sweepWith("postures=check pause=lognormal(20ms,1) pause-p=0.29 sources=pauses sampling=rare "+
 		"trials=40960").f.Limits(column, 0)
 	if math.Abs(got.Estimate/want.Estimate-1) > 0.01 || pooled.column("trials").Text(0) != "40960" {
 		t.Errorf("%s trials give %v, and one sweep %v", pooled.column("trials").Text(0), got, want)
@@ -143,7 +143,7 @@ func TestAStrayPartIsNamed(t *testing.T) {
 	part := func(seed int, words string) Table {
 		return sweepWith(fmt.Sprintf("margin=0s,1s postures=check trials=50 seed=first:%d %s", seed, words))
 	}
-	const stray = "pause=exp(2s)"
+	const stray = "pause=exp(2s) pause-p=0.29 sources=all"
 	saved := Read(filepath.Join(releasedFolder, "0.9.0", "parts", "rare-part1.csv"))
 	for _, c := range []struct {
 		name  string
@@ -193,6 +193,6 @@ func TestRaceNamesTheSweepOfAStoredTable(t *testing.T) {
 		func() { Read(path).Where("posture", "fencing").Lanes(1) },
 		func() { Concat("", swept, sweepWith("postures=check trials=20")).Race("work_destroyed") })
 	refuses(t, `study.Sweep("margin=0s", "postures=check", "pause=lognormal(20ms,1)", "sources=pauses", `+
-		`"sampling=rare", "trials=20480", "seed=1")`,
+		`"sampling=rare", "trials=20480", "seed=1"), but with pause-p=0.29`,
 		func() { Read(filepath.Join(releasedFolder, "0.9.0", "parts", "rare-part0.csv")).Race("work_destroyed") })
 }
