@@ -53,7 +53,8 @@ func TestSelectAddsSettingsThatAreNotVaried(t *testing.T) {
 	if got := csvOf(s, "lease_ms", "renew_s", "crash-every"); got != "60000,20,exp(20m)\n15000,2,exp(20m)\n" {
 		t.Errorf("knobs: got %q", got)
 	}
-	s = Sweep("lease=3s", "pause-p=0.5", "postures=check", "trials=2").Select("lease", "pause-p")
+	s = Sweep("lease=3s", "pause-p=0.5", "pause=uniform(1s,17s)", "postures=check", "trials=2").
+		Select("lease", "pause-p")
 	if got := csvOf(s, "lease_ms", "pause-p"); got != "3000,0.5\n" {
 		t.Errorf("parameters: got %q", got)
 	}
@@ -61,11 +62,13 @@ func TestSelectAddsSettingsThatAreNotVaried(t *testing.T) {
 
 func TestCaptionsNameAVariedParameterWithoutEffect(t *testing.T) {
 	var s Table
-	warning := logged(func() { s = Sweep("drift=0,300000", "pause=5s", "postures=fencing", "trials=2") })
+	warning := logged(func() {
+		s = Sweep("drift=0,300000", "pause=5s", "pause-p=0.29", "postures=fencing", "trials=2")
+	})
 	wantAll(t, "the warning", warning, "add a posture")
 	wantAll(t, "the table", unwrapped(s.String()), "Drift has no effect")
 	wantAll(t, "the figure", s.Plot("drift", "refused").Figure().Text(), "Drift has no effect", "positive is fast")
-	wantWithout(t, Sweep("drift=0,300000", "pause=5s", "trials=2").String(), "no effect")
+	wantWithout(t, Sweep("drift=0,300000", "pause=5s", "pause-p=0.29", "trials=2").String(), "no effect")
 }
 
 func TestSaveWarnsOfOmittedLabels(t *testing.T) {
@@ -110,7 +113,7 @@ func TestAShortCaptionSaysThatWorkGrowsWithTheLease(t *testing.T) {
 }
 
 func TestAFigureSaysThatTheHorizonLowersAllDamage(t *testing.T) {
-	f := Sweep("pause=8s,16s", "trials=20", "end=cut").Plot("pause", "work_destroyed_per_trial")
+	f := Sweep("pause=8s,16s", "pause-p=0.29", "trials=20", "end=cut").Plot("pause", "work_destroyed_per_trial")
 	wantAll(t, "the caption", f.Figure().Caption, "are not counted")
 	if notes := Stack(f, f).caveats(); len(notes) != 1 {
 		t.Errorf("Save would print %q, want one note", notes)

@@ -56,7 +56,8 @@ func TestEveryKindOfCaveatReachesTheGeneralCharts(t *testing.T) {
 func TestCaveatsOfTheLibraryReachItsCharts(t *testing.T) {
 	e, ctx := fencekit.New(), t.Context()
 	e.Trials, e.Params.End = 20, lease.EndCut
-	if err := errors.Join(e.Set("sources", "all"), e.Set("step-every", "1h")); err != nil {
+	err := errors.Join(e.Set("sources", "all"), e.Set("step", "uniform(150ms,2.5s)"), e.Set("step-every", "1h"))
+	if err != nil {
 		t.Fatal(err)
 	}
 	margins := frame.Must(fencekit.CompareMargins(ctx, e, fencekit.DefaultMargins()))

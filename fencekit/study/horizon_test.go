@@ -32,7 +32,7 @@ func TestOwnPosturesAndMetricsFinish(t *testing.T) {
 	asCheck := Posture("own", func(c Client) bool { return c.Left > c.Margin })
 	writes := Metric("counted", func(t Trial) float64 { return float64(len(t.Writes)) })
 	for _, set := range [][]string{{}, {"early-release=true", "writes=2"}} {
-		words := append([]string{"lease=10s", "pause=3m", "margin=0s,2s", "trials=30"}, set...)
+		words := append([]string{"lease=10s", "pause=3m", "pause-p=0.29", "margin=0s,2s", "trials=30"}, set...)
 		got := With(asCheck, writes).Sweep(append(words, "postures=own")...)
 		want := Sweep(append(words, "postures=check")...)
 		for _, name := range []string{"abort_pct", "unlocked_applied_per_hour_high", "both_held_ms"} {
@@ -67,7 +67,7 @@ func TestLongPausesOfOwnFaultsAreFinished(t *testing.T) {
 func TestLanesHaveTheRuleOfTheWholeTable(t *testing.T) {
 	t.Setenv(sweepcache.Env, t.TempDir())
 	for range 2 { // the second comes from the cache
-		table := Sweep("lease=10s", "pause=5s,3m", "postures=unprotected", "trials=8", "rows=trials")
+		table := Sweep("lease=10s", "pause=5s,3m", "pause-p=0.29", "postures=unprotected", "trials=8", "rows=trials")
 		var decoded Table
 		nb.Check(decoded.GobDecode(nb.Must(table.GobEncode())))
 		for _, table := range []Table{table, decoded} {
@@ -86,7 +86,10 @@ func TestACachedSweepKeepsItsNoteAndWarnings(t *testing.T) {
 	t.Setenv(sweepcache.Env, t.TempDir())
 	for range 2 {
 		var table Table
-		got := logged(func() { table = Sweep("lease=5s,10s", "step-every=1h", "sources=all", "trials=200", "end=cut") })
+		got := logged(func() {
+			table = Sweep("lease=5s,10s", "step=uniform(150ms,2.5s)", "step-every=1h", "sources=all", "trials=200",
+				"end=cut")
+		})
 		if strings.Count(got, "warning: the warm-up") != 1 {
 			t.Errorf("the warnings are %q", got)
 		}

@@ -21,7 +21,7 @@ func TestLanesShowTheRunThatARowCounted(t *testing.T) {
 	testenv.Slow(t)
 	ownCache(t)
 	words := []string{"pause=2s,4s", "margin=1s,0s", "think=exp(2s),exp(5s)", "early-release=true,false", "writes=2",
-		"horizon=30s", "warm-up=10s", "seed=5", "trials=2", "rows=trials"}
+		"pause-p=0.29", "horizon=30s", "warm-up=10s", "seed=5", "trials=2", "rows=trials"}
 	Sweep(words...)
 	cached := Sweep(words...)
 	decoded := throughGob(t, cached.Where("margin", "0s"))
@@ -83,14 +83,14 @@ func TestLanesAfterAnInputFileHasChanged(t *testing.T) {
 	}
 	before := map[string]string{"r.csv": "# recorded: 5s\npause_ms\n100\n", "p.yaml": "pause: file(r.csv)\n"}
 	after := map[string]string{"r.csv": "# recorded: 5s\npause_ms\n9000\n", "p.yaml": "pause: 9s\n"}
-	for _, c := range []struct{ word, changed string }{
-		{"pause=file(r.csv),1s", "r.csv"}, {"pause=file(r.csv)", "r.csv"},
+	for _, c := range []struct{ words, changed string }{
+		{"pause=file(r.csv),1s pause-p=0.29", "r.csv"}, {"pause=file(r.csv)", "r.csv"},
 		{"params=p.yaml", "r.csv"}, {"params=p.yaml", "p.yaml"},
 	} {
 		for name, text := range before {
 			write(name, text)
 		}
-		table := row(Sweep(c.word, "postures=check", "trials=1", "rows=trials"), 0)
+		table := row(sweepWith(c.words+" postures=check trials=1 rows=trials"), 0)
 		decoded := throughGob(t, table)
 		wantCounts(t, decoded.log(1), table)
 		write(c.changed, after[c.changed])

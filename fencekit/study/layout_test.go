@@ -21,7 +21,7 @@ func quietLeaders() Table {
 
 func TestEveryResultHasALabel(t *testing.T) {
 	for _, table := range []Table{
-		Sweep("pause-p=0.1,0.2", "wire=1s,2s", "trials=2"), Sweep("rows=trials", "trials=2"),
+		Sweep("pause-p=0.1,0.2", "pause=uniform(1s,17s)", "wire=1s,2s", "trials=2"), Sweep("rows=trials", "trials=2"),
 		Sweep("sampling=rare", "postures=check", "trials=200"), quietLeaders(),
 	} {
 		path := filepath.Join(t.TempDir(), "t.csv")

@@ -17,7 +17,7 @@ func partSeed(part int) string { return fmt.Sprint("seed=", 1+part) }
 // A pause makes up to 20 writes late, and about half of the small sweeps have no such pause.
 func TestIntervalsCoverEventsInClusters(t *testing.T) {
 	testenv.Slow(t)
-	const model = "postures=unprotected writes=20 work=2s sources=pauses pause-p=0.0006 "
+	const model = "postures=unprotected writes=20 work=2s sources=pauses pause=uniform(1s,17s) pause-p=0.0006 "
 	names := []string{"unlocked_applied_per_trial", "unlocked_applied_per_million", "unlocked_applied_per_hour"}
 	truth, covered, empty := sweepWith(model+"trials=20000 "+partSeed(0)), map[string]int{}, 0
 	for part := 1; part <= 200; part++ {

@@ -103,7 +103,15 @@ func TestEveryParameterCanBeNamedInEveryWay(t *testing.T) {
 			sweep = append(sweep, "rmw=true")
 		case "wire-off":
 			sweep = append(sweep, "sources=pauses")
-		case "step", "step-every", "drift":
+		case "pause":
+			sweep = append(sweep, "pause-p=0.29")
+		case "pause-p", "pause-rate":
+			sweep = append(sweep, "pause=uniform(1s,17s)")
+		case "step":
+			sweep = append(sweep, "step-every=exp(18s)", "sources=pauses+steps+drift")
+		case "step-every":
+			sweep = append(sweep, "step=uniform(150ms,2.5s)", "sources=pauses+steps+drift")
+		case "drift":
 			sweep = append(sweep, "sources=pauses+steps+drift")
 		case "failover-every", "failover-loses":
 			sweep = append(sweep, "failover=lossy", "warm-up=0s")

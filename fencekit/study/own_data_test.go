@@ -280,8 +280,8 @@ func TestTextThatOnlyLooksLikeValues(t *testing.T) {
 	wantColumn(t, pods.GroupBy().Sum("cpu"), "cpu", "1751")
 	wantColumn(t, pods.Where("lease", ">90s"), "cpu", "1500m")
 	wantColumn(t, pods.Where("lease", ""), "cpu", "1m")
-	wantColumn(t, Sweep("pause=10s,exp(1s),2s", "postures=check", "trials=2").Sort("pause"), "pause", "2s", "10s",
-		"exp(1s)")
+	mixed := Sweep("pause=10s,exp(1s),2s", "pause-p=0.29", "postures=check", "trials=2")
+	wantColumn(t, mixed.Sort("pause"), "pause", "2s", "10s", "exp(1s)")
 }
 
 func TestALimitStopsAtZeroOnlyIfNoCellIsNegative(t *testing.T) {

@@ -61,7 +61,8 @@ func TestCaptionsForAPaper(t *testing.T) {
 	lossy := SweepFamily(&election.Family, "algorithm=raft,ring", "n=5", "loss=0,0.4", "runs=10", "until=3s")
 	rare := Sweep("sampling=rare", "margin=0s..2s/1s", "postures=check", "sources=pauses", "trials=500")
 	paused := func(pause string) Figure {
-		return Sweep("margin=0s,1s", "postures=check", "pause="+pause, "trials=50").Plot("margin", "abort_pct")
+		table := Sweep("margin=0s,1s", "postures=check", "pause="+pause, "pause-p=0.29", "trials=50")
+		return table.Plot("margin", "abort_pct")
 	}
 	aborts := checks.Plot("margin", "abort_pct")
 	figures := []struct {

@@ -32,10 +32,11 @@ func sweepOf(m Model, words string) Table {
 
 func TestAnExpressionEqualsItsValue(t *testing.T) {
 	m := With(Param("k", "3"), Param("max-offset", "100ms"))
+	const rest = " lease=2s pause-p=0.29 work=uniform(390ms,2850ms)"
 	for words, same := range map[string]string{
 		"margin=lease/3 lease=6s":                   "margin=2s lease=6s",
 		"margin=lease/k k=2":                        "margin=1.5s",
-		"pause=uniform(lease,2*lease) lease=2s":     "pause=uniform(2s,4s) lease=2s",
+		"pause=uniform(lease,2*lease)" + rest:       "pause=uniform(2s,4s)" + rest,
 		"margin=max-offset-50ms max-offset=lease/k": "margin=950ms",
 		"writes=k-1":                                "writes=2",
 	} {

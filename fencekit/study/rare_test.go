@@ -99,7 +99,7 @@ func TestLeastTakesARatePerYear(t *testing.T) {
 	// A recording that is too short for any loss is no all-clear.
 	for _, wire := range []string{"wire=5ms", "wire=exp(5ms)"} {
 		recorded := Sweep("lease=10s,20s", "work=2s", "sources=pauses+delay", "pause=file(../testdata/rare-pauses.csv)",
-			"pause-p=0.05", wire, "postures=unprotected", "sampling=rare", "trials=100")
+			"pause-p=0.05", "think=uniform(250ms,17.5s)", wire, "postures=unprotected", "sampling=rare", "trials=100")
 		if got := verdictsOf(recorded.Least("lease", "work_destroyed<=1/year")); got[0] != string(undecided) {
 			t.Errorf("a recording with %s gives the verdict %v", wire, got)
 		}
@@ -172,7 +172,7 @@ func TestUnitsDoNotDependOnTheSampling(t *testing.T) {
 func TestRareSamplingIsSuggestedOnlyWhereDamageIsPossible(t *testing.T) {
 	// The slowest write takes 2 s longer than the fastest, plus the pause.
 	table := Sweep("sources=none,pauses", "pause=990ms,1010ms", "work=uniform(500ms,2500ms)", "wire-off=5ms",
-		"postures=unprotected", "trials=5").Select("work_destroyed")
+		"pause-p=0.29", "postures=unprotected", "trials=5").Select("work_destroyed")
 	for i, want := range []int{0, 0, 0, 1} {
 		if got := row(table, i).Remarks(); len(got) != want {
 			t.Errorf("row %d: got the remarks %q, want %d", i, got, want)

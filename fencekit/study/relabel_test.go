@@ -30,7 +30,8 @@ func TestRelabelRenamesBarsFacetsAndCurves(t *testing.T) {
 }
 
 func TestAFigureNamesWhatItsLegendWouldNot(t *testing.T) {
-	f := Sweep("pause=exp(1s),exp(3s)", "margin=0s,1s", "postures=check", "trials=5").Plot("margin", "abort_pct")
+	f := Sweep("pause=exp(1s),exp(3s)", "pause-p=0.29", "margin=0s,1s", "postures=check", "trials=5").
+		Plot("margin", "abort_pct")
 	if timesIn(f, "pause exp(1s)") != 1 || !strings.Contains(f.Figure().Caption, "with an expiry check") {
 		t.Errorf("got the texts %q and the caption %q", textsIn(f), f.Figure().Caption)
 	}

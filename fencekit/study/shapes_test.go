@@ -39,12 +39,14 @@ func TestConcatAddsAParameter(t *testing.T) {
 func TestConcatFindsTheSettingsThatDiffer(t *testing.T) {
 	sweep := func(args ...string) Table { return Sweep(append(args, "postures=check", "trials=5")...) }
 	leader := func(args ...string) Table { return SweepFamily(&locks.Family, append(args, "runs=1", "n=2")...) }
+	lengths := func(list string) Table { return sweep("pause="+list, "pause-p=0.29") }
+	rates := func(list string) Table { return sweep("pause=uniform(1s,17s)", "pause-p="+list) }
 	etcd, patroni := leader("algorithm=etcd"), leader("algorithm=patroni")
 	for want, tables := range map[string][]Table{
 		"lease_ms,posture\n3000,check\n5000,check\n":             {sweep(), sweep("lease=5s")},
 		"lease_ms,posture\n3000,check\n4000,check\n5000,check\n": {sweep("lease=3s,4s"), sweep("lease=5s")},
-		"pause,posture\n2s,check\n3s,check\nexp(1s),check\n":     {sweep("pause=2s,3s"), sweep("pause=exp(1s)")},
-		"pause-p,posture\n0.5,check\n0.1,check\n0.2,check\n":     {sweep("pause-p=0.5"), sweep("pause-p=0.1,0.2")},
+		"pause,posture\n2s,check\n3s,check\nexp(1s),check\n":     {lengths("2s,3s"), lengths("exp(1s)")},
+		"pause-p,posture\n0.5,check\n0.1,check\n0.2,check\n":     {rates("0.5"), rates("0.1,0.2")},
 		"end,posture\ncut,check\nfinish,check\n":                 {sweep("end=cut"), sweep()},
 		"algorithm,n\netcd,2\npatroni,2\n":                       {etcd, patroni},
 	} {

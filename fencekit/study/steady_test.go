@@ -45,18 +45,37 @@ func steadySettings(t testing.TB) (all []steadySetting) {
 		if record[0] != previous {
 			previous = record[0]
 			words, trials, _ := strings.Cut(record[0], "trials=")
-			for name, value := range map[string]string{"work=": lease.WorkShare, "sources=": "all"} { // as in the oracle
-				if !strings.Contains(words, name) {
-					words += " " + name + value
-				}
-			}
-			all = append(all, steadySetting{words: strings.Fields(words), trials: nb.Must(strconv.Atoi(trials))})
+			all = append(all, steadySetting{words: withOracleDefaults(words), trials: nb.Must(strconv.Atoi(trials))})
 		}
 		last := &all[len(all)-1]
 		value, err := nb.Must(strconv.ParseFloat(record[3], 64)), nb.Must(strconv.ParseFloat(record[4], 64))
 		last.rates = append(last.rates, steadyRate{record[1], record[2], value, err})
 	}
 	return all
+}
+
+// withOracleDefaults returns the arguments of a setting, and those that the independent simulator assumed.
+func withOracleDefaults(setting string) []string {
+	words := strings.Fields(setting)
+	gives := func(names ...string) bool {
+		return slices.ContainsFunc(words, func(word string) bool { return slices.Contains(names, nameIn(word)) })
+	}
+	assume := func(word string) {
+		if notReplaced([]string{word}, words) != nil {
+			words = append(words, word)
+		}
+	}
+	assume("work=" + lease.WorkShare)
+	assume("sources=all")
+	if gives("pause", "pause-p", "pause-rate") {
+		assume("pause=uniform(1s,17s)")
+		assume("pause-p=0.29")
+	}
+	if gives("step", "step-every") {
+		assume("step=uniform(150ms,2.5s)")
+		assume("step-every=exp(18s)")
+	}
+	return words
 }
 
 // misses runs a share of the setting's trials, and returns the number of rates outside their interval plus 2 %.

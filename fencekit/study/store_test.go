@@ -50,7 +50,7 @@ func TestAStoreThatReadsTheStampEqualsValidated(t *testing.T) {
 		set   []string
 		equal bool
 	}{
-		{[]string{"sources=pauses+steps+drift", "drift=-90000", "step-every=exp(2s)"}, true},
+		{[]string{"sources=pauses+steps+drift", "drift=-90000", "step=uniform(150ms,2.5s)", "step-every=exp(2s)"}, true},
 		{[]string{"failover=consensus", "writes=3", "wire=exp(2s)", "sources=all", "rmw=true"}, true},
 		{[]string{"failover=lossy", "failover-every=exp(5s)", "warm-up=0s"}, false},
 		{[]string{"release=uncompared"}, false},

@@ -10,7 +10,7 @@ import (
 
 func ExampleSweep() {
 	t := study.Sweep("lease=3s,5s", "margin=0s..1s/1s", "work=uniform(400ms,2s)", "pause=lognormal(800ms,1.2)",
-		"postures=check", "trials=20")
+		"pause-p=0.29", "postures=check", "trials=20")
 	fmt.Print(frame.Must(t.Frame().Select("lease_ms", "margin_ms", "aborted")).WithCaption(""))
 	// Output:
 	// lease_ms  margin_ms  aborted

@@ -35,13 +35,13 @@ func TestSweepFamilyWarnsOnceAboutAKnobThatNoRowUses(t *testing.T) {
 func TestSweepWarnsOnceAboutAParameterThatNoRowUses(t *testing.T) {
 	ownCache(t)
 	for words, want := range map[string]string{
-		"failover-every=50s,99s failover=none,lossy": "",
-		"drift=100 pause=5s postures=fencing":        "drift has no effect",
-		"drift=100 sources=all,drift":                "",
-		"pause-p=0.1,0.2 pause-rate=1":               "pause-p has no effect",
-		"pause-p=0.1,0.2 pause-rate=0,1":             "",
-		"margin=0s,1s postures=unprotected,fencing":  "margin has no effect: no posture checks",
-		"margin=0s,1s postures=unprotected,check":    "",
+		"failover-every=50s,99s failover=none,lossy":           "",
+		"drift=100 pause=5s pause-p=0.29 postures=fencing":     "drift has no effect",
+		"drift=100 sources=all,drift":                          "",
+		"pause=uniform(1s,17s) pause-p=0.1,0.2 pause-rate=1":   "pause-p has no effect",
+		"pause=uniform(1s,17s) pause-p=0.1,0.2 pause-rate=0,1": "",
+		"margin=0s,1s postures=unprotected,fencing":            "margin has no effect: no posture checks",
+		"margin=0s,1s postures=unprotected,check":              "",
 	} {
 		for _, from := range []string{"computed", "cached"} {
 			got := logged(func() { Sweep(append(strings.Fields(words), "trials=2")...) })

@@ -28,11 +28,12 @@ var settings = [][]string{
 	{"writes=3", "wire=uniform(5ms,4s)", "sources=all"},
 	{"early-release=true"},
 	{"early-release=true", "writes=4", "wire=uniform(5ms,4s)", "sources=all", "release=uncompared"},
-	{"sources=pauses+steps+drift", "drift=-90000", "step-every=exp(2s)", "pause-rate=1", "pause=exp(1s)"},
+	{"sources=pauses+steps+drift", "drift=-90000", "step=uniform(150ms,2.5s)", "step-every=exp(2s)", "pause-rate=1",
+		"pause=exp(1s)"},
 	{"failover=lossy", "failover-every=exp(5s)", "writes=2", "rmw=true", "fence=reads+writes", "clients=6"},
 	{"failover=lossy", "early-release=true", "writes=2", "rmw=true", "fence=reads+writes", "clock=monotonic"},
 	{"think=mix(0.5:0s,0.5:1s)", "work=mix(0.5:0s,0.5:2s)", "gap=0s", "wire=mix(0.6:0s,0.4:2s)", "pause=2s", "writes=2",
-		"early-release=false,true"},
+		"pause-p=0.29", "early-release=false,true"},
 }
 
 // cells returns every cell of a table as text, without the named columns.

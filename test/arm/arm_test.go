@@ -35,7 +35,8 @@ var commands = []command{
 	{"heatmap", allFormats, "grid --vary lease=3s..5s/500ms --vary margin=0s..2s/250ms --trials 40 --postures check"},
 	{"histogram", allFormats, "trials --theme dark"},
 	{"cdf", allFormats, "trials --counter both_held_ms --ecdf --width double"},
-	{"rare", allFormats, "grid --sampling rare --vary lease=3s,5s,10s --work 1s --pause exp(500ms) --trials 2048"},
+	{"rare", allFormats, "grid --sampling rare --vary lease=3s,5s,10s --work 1s --pause exp(500ms) " +
+		"--pause-p 0.29 --think uniform(250ms,17.5s) --trials 2048"},
 	{"locks", allFormats, "costs locks --algorithms etcd --set lease=15s --set lease=60s --set crash-every=exp(1m) " +
 		"--set lead=10m"},
 	{"mutex", allFormats, "costs mutex -n 2,4,8,16 --runs 5"},

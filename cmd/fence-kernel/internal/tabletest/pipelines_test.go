@@ -30,7 +30,8 @@ type scenario struct {
 
 func leaseSweep(args ...string) func() study.Table {
 	return func() study.Table {
-		return study.Sweep(append(args, "lease=5s,6s", "clients=2,3", "work=500ms", "sources=pauses")...)
+		return study.Sweep(append(args, "lease=5s,6s", "clients=2,3", "work=500ms", "sources=pauses",
+			"pause-p=0.29", "think=uniform(250ms,17.5s)")...)
 	}
 }
 
@@ -57,7 +58,7 @@ const shortPauses = "pause=uniform(10ms,30ms)"
 
 var scenarios = []scenario{
 	{name: "recording", parameter: "lease_ms", measure: "work_destroyed_per_hour", target: 10,
-		a: withStoredBound(leaseSweep("postures=unprotected", "pause=file(short.csv)", "pause-p=0.29", "trials=40")),
+		a: withStoredBound(leaseSweep("postures=unprotected", "pause=file(short.csv)", "trials=40")),
 		b: leaseSweep("postures=unprotected", shortPauses, "trials=50"), onlyA: "40 trials", onlyB: "50 trials"},
 	{name: "exact", parameter: "lease_ms", measure: "work_destroyed_per_trial", target: 1e-9, onlyExact: true,
 		a: leaseSweep("postures=unprotected", shortPauses, "trials=40"),
