@@ -86,11 +86,12 @@ func RateOf(p *lease.Params) (rate, which string) {
 // user gives one, in either order. before holds the earlier parameters. The error is an [ErrNoRate].
 func (e *Experiment) followRecordings(name string, before *lease.Params) error {
 	p := &e.Params
-	replacesPauseRate := (name == "pause" || name == "pause-p") && !e.gives("pause-rate")
-	if replacesPauseRate && HasRecordedRate(before, "pause") {
+	replacesPauseRate := name == "pause-p" || name == "pause" && !e.isFiled("pause-rate")
+	if replacesPauseRate && !e.gives("pause-rate") && HasRecordedRate(before, "pause") {
 		p.PauseRate = 0
 	}
-	if name == "step" && !e.gives("step-every") && HasRecordedRate(before, "step") {
+	replacesStepRate := name == "step" && !e.isFiled("step-every")
+	if replacesStepRate && !e.gives("step-every") && HasRecordedRate(before, "step") {
 		p.StepEvery = published().StepEvery
 	}
 	rates := RateParameters(name)
