@@ -52,6 +52,19 @@ func (e *Experiment) states(name string) bool {
 	return e.gives(name) || e.isFiled(name) || e.isChanged(name)
 }
 
+// HasPace reports whether rates per hour and per year may decide a verdict. They may not if the user has given a fault,
+// but no think time.
+func (e *Experiment) HasPace() bool { return !e.hasOwnFault() || e.states("think") }
+
+// VariantOf marks e as a variant of the user's experiment, which a program has derived from it. Its results then state
+// the same assumptions. What the user has given counts as in a parameter file, so no variant is refused for it.
+func (e *Experiment) VariantOf(user *Experiment) {
+	e.filed = sliceutil.Where(user.parameterNames(), func(name string) bool {
+		return user.gives(name) || user.isFiled(name)
+	})
+	e.hadOwnFault = user.hasOwnFault()
+}
+
 // AllowAssumed lets the experiment run although a default completes one of its faults, or its default work is too long.
 // It is for arguments that were stored before these were refused, and for controls that each move one parameter.
 func (e *Experiment) AllowAssumed() { e.allowsAssumed = true }
@@ -119,7 +132,7 @@ func (e *Experiment) assumedNotes() (notes []frame.Note) {
 		}
 		notes = append(notes, frame.Note{Kind: evidence.Setting, Text: a.Name + "=" + value})
 	}
-	if !e.states("think") {
+	if !e.HasPace() {
 		notes = append(notes, frame.Note{Kind: evidence.NoPace, Effect: frame.NoteDoubts})
 	}
 	return notes

@@ -49,7 +49,7 @@ func Experiment(ctx context.Context, e fencekit.Experiment) (*Report, error) {
 		return nil, err
 	}
 	options := claims.Options{Seed: e.FirstSeed(), SeedIsFirst: true, Workers: e.Workers, Progress: e.Progress}
-	made, err := leasereport.Run(ctx, e.Params, leasereport.Options{Options: options})
+	made, err := leasereport.Run(ctx, e, leasereport.Options{Options: options})
 	if err != nil {
 		return nil, err
 	}

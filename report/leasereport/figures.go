@@ -18,6 +18,7 @@ import (
 // addRunFigure adds the figure of a run to the page.
 func (r *Report) addRunFigure(name string, f *plots.Figure, found *fencekit.Picked, postures ...lease.Posture) error {
 	e := fencekit.Experiment{Seed: found.Seed, Trials: 1, Params: found.Params, Postures: postures}
+	e.VariantOf(&r.asked)
 	f.Width, f.Caption = plots.DoubleColumn, found.Why+" "+e.Describe()+"."
 	return r.illustrate(name, f, views.OriginOf(&e, frame.Frame{}))
 }

@@ -39,6 +39,7 @@ type Report struct {
 	Claims      []claims.Result    // nil unless the parameters are the published ones
 
 	opt     Options
+	asked   fencekit.Experiment // it knows which parameters the user has given
 	base    lease.Params
 	custom  bool                   // the parameters are not the published ones
 	views   map[string]*views.View // of the tables so far, by name
@@ -75,10 +76,11 @@ type section struct {
 // manySeeds is more than any table of the report takes.
 const manySeeds = 1_000_000
 
-// Run makes the report on some parameters. With an error it returns the sections that are complete.
-func Run(ctx context.Context, p lease.Params, opt Options) (*Report, error) {
+// Run makes the report on the parameters of an experiment. With an error it returns the sections that are complete.
+func Run(ctx context.Context, e fencekit.Experiment, opt Options) (*Report, error) {
+	p := e.Params
 	r := &Report{Page: &document.Document{Title: "The essay's experiment", Command: opt.Command}, opt: opt, base: p,
-		custom: isCustom(&p), views: map[string]*views.View{}}
+		asked: e, custom: isCustom(&p), views: map[string]*views.View{}}
 	if opt.Seed > math.MaxUint64-manySeeds {
 		return r, fmt.Errorf("seed = %d: a report uses up to %s consecutive seeds, so the first must be at most %d",
 			opt.Seed,
@@ -116,6 +118,7 @@ func Run(ctx context.Context, p lease.Params, opt Options) (*Report, error) {
 func (r *Report) newExperiment() fencekit.Experiment {
 	e := fencekit.New()
 	e.Params, e.OnHorizon, e.SeedIsFirst = r.base, r.opt.OnHorizon, true
+	e.VariantOf(&r.asked)
 	return e
 }
 
