@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/colname"
 	"fence/internal/display"
 	"fence/internal/ratetext"
@@ -32,6 +33,9 @@ func Rare(f frame.Frame, answer views.RareAnswer, setup Setup) *document.Brief {
 	b.Body = append(b.Body, document.Glossary("The rates are for one lock."))
 	b.Ran = cmp.Or(setup.Ran, f.Caption())
 	b.More = "--all adds rates per write, and shows how to plot an example."
+	if !evidence.HasPace(f) {
+		b.More = "--all adds more counters, and shows how to plot an example."
+	}
 	return b
 }
 

@@ -31,7 +31,7 @@ func FuzzParams(f *testing.F) {
 	}
 	published := lease.Default()
 	var whole strings.Builder
-	if err := writeParams(&whole, &published, nil); err != nil {
+	if err := writeParams(&whole, &fencekit.Experiment{Params: published}, nil); err != nil {
 		f.Fatal(err)
 	}
 	f.Add(whole.String())
@@ -41,21 +41,21 @@ func FuzzParams(f *testing.F) {
 			return
 		}
 		var first, second strings.Builder
-		if err := writeParams(&first, &p, nil); err != nil {
+		if err := writeParams(&first, &fencekit.Experiment{Params: p}, nil); err != nil {
 			t.Fatal(err)
 		}
 		q := lease.Default()
 		if err := paramsOf(first.String(), &q); err != nil {
 			t.Fatalf("%q was read, and what was then written is not: %v\n%s", text, err, first.String())
 		}
-		if err := writeParams(&second, &q, nil); err != nil {
+		if err := writeParams(&second, &fencekit.Experiment{Params: q}, nil); err != nil {
 			t.Fatal(err)
 		}
 		if first.String() != second.String() {
 			t.Errorf("%q: got\n%s\nwant\n%s", text, second.String(), first.String())
 		}
 		var js strings.Builder
-		if err := writeParamsJSON(&js, &p, nil); err != nil {
+		if err := writeParamsJSON(&js, &fencekit.Experiment{Params: p}, nil); err != nil {
 			t.Fatal(err)
 		}
 		r := lease.Default()
@@ -63,7 +63,7 @@ func FuzzParams(f *testing.F) {
 			t.Fatalf("%q was read, and what was then written as JSON is not: %v\n%s", text, err, js.String())
 		}
 		second.Reset()
-		if err := writeParams(&second, &r, nil); err != nil {
+		if err := writeParams(&second, &fencekit.Experiment{Params: r}, nil); err != nil {
 			t.Fatal(err)
 		}
 		if first.String() != second.String() {

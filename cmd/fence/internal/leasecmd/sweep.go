@@ -11,6 +11,9 @@ import (
 	"fence/cmd/fence/internal/cmdline"
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
+	"fence/fencekit/lease"
+	"fence/fencekit/sweepspec"
 	"fence/plots"
 	"fence/report/document"
 	"fence/report/screens"
@@ -90,12 +93,31 @@ func sweepOf(a *cli.App, cmd *cobra.Command, w wants, s shown,
 				cmd.CommandPath(), instead)
 		}
 		return m.running(o, func(e *fencekit.Experiment) error {
+			if err := m.checkPace(e); err != nil {
+				return err
+			}
 			e.Progress = trialProgress(a, e)
 			f, err := experiment(a.Ctx, m, *e)
 			return s.write(m, e, f, err)
 		})
 	}
 	return cmd
+}
+
+// checkPace refuses a flag that asks for an answer per hour or per year that rests on the default think time.
+func (m *model) checkPace(e *fencekit.Experiment) error {
+	if e.HasPace() {
+		return nil
+	}
+	const format = "%s = %q: the rate depends on how often the lock is taken; give think, the time between a " +
+		"client's turns at the lock, or use a rate per million writes; the essay has think=%v"
+	if column := m.heatColumn(); sweepspec.IsRateInTime(column) {
+		return fmt.Errorf(format, "heat", column, e.Params.Think)
+	}
+	if per := m.flags.Lookup("per"); per != nil && per.Value.String() == "hour" {
+		return fmt.Errorf(format, "per", "hour", e.Params.Think)
+	}
+	return nil
 }
 
 // write writes the result of an experiment, or returns its error.
@@ -174,6 +196,8 @@ func (s shown) setup(m *model, e *fencekit.Experiment, f frame.Frame) screens.Se
 		ran := *e
 		ran.Trials = int(slices.Max(views.Of(f).Numbers("trials")))
 		setup.Ran = ran.Describe()
+	case slices.ContainsFunc(m.sets, lease.SwitchesFaults) && evidence.FindNotes(f, evidence.Setting) != nil:
+		setup.Ran = evidence.WithoutCaveats(f).Caption() // only the rows know which defaults join the user's faults
 	default:
 		setup.Ran = e.Describe()
 	}
