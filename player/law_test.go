@@ -26,6 +26,7 @@ func drawSettings(rng *rand.Rand) map[string]string {
 	}
 	if rng.IntN(3) == 0 {
 		settings["lease"], settings["work"], settings["pause"] = "10s", "uniform(1s,9.5s)", "uniform(1s,30s)"
+		settings["pause-p"] = "0.29"
 	}
 	return settings
 }

@@ -288,7 +288,7 @@ func TestCaveatsOfDataGoToStandardError(t *testing.T) {
 func TestTheReportSavesItsCaveats(t *testing.T) {
 	testenv.Slow(t)
 	dir := filepath.Join(t.TempDir(), "report")
-	MustRun(t, "report", "-q", "-o", dir, "--pause", "exp(100s)", "--end", "cut")
+	MustRun(t, "report", "-q", "-o", dir, "--pause", "exp(100s)", "--pause-p", "0.29", "--end", "cut")
 	for name, form := range map[string]string{"compare.csv": "csv", "report.md": "md", "index.html": "html"} {
 		Mentions(t, savedProse(t, filepath.Join(dir, name), form), "horizon are not counted")
 	}

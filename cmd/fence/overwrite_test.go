@@ -47,7 +47,8 @@ func TestNoCommandOverwritesItsInput(t *testing.T) {
 		"script":   ReadFile(t, "testdata/released/messages.script"),
 	}
 	t.Chdir(t.TempDir())
-	needs := map[string]string{"fence audit": "in2", "fence run": "pause", "fence grid": "--vary lease=2s,3s"}
+	needs := map[string]string{"fence audit": "in2", "fence run": "pause",
+		"fence grid": "--vary lease=2s,3s" + EssayWork}
 	turnsOn := map[string]struct{ flag, value string }{"wire-off": {"sources", "pauses"}, "step": {"sources", "all"},
 		"step-every": {"sources", "all"}, "failover-every": {"failover", "lossy"}}
 	WriteFile(t, "in2", somePauses)
@@ -75,6 +76,9 @@ func TestNoCommandOverwritesItsInput(t *testing.T) {
 				args := needs[c.CommandPath()] + " --" + f.Name + " file(in)"
 				if on := turnsOn[f.Name]; on.flag != "" && c.Flag(on.flag) != nil && !c.Flag(on.flag).Hidden {
 					args += " --" + on.flag + " " + on.value
+				}
+				if f.Name == "step-every" {
+					args += EssayStep
 				}
 				try(args, somePauses)
 			case kind == "file" && f.Name != "output":
@@ -123,7 +127,7 @@ func TestAnInputIsProtectedHoweverItIsNamed(t *testing.T) {
 		compare + "--pause file(x.svg.txt) -o x.svg",
 		compare + "--params sub/p.yaml -o sub/rec.csv",
 		compare + "--params sub/p.yaml --print-params -o sub/p.yaml",
-		"grid --trials 2 --vary pause=5ms,file(year.csv) -o year.csv",
+		"grid --trials 2 --vary pause=5ms,file(year.csv) --pause-p 0.29 -o year.csv",
 		"advise --pauses file(year.csv) -o year.csv",
 		"advise --pauses gc.log* -f csv -o gc.log.1",
 		"advise --preset shedlock --section file(year.csv) -o year.csv",
@@ -231,7 +235,7 @@ func TestFileArgumentsTakeAnyNameAndExpandPatterns(t *testing.T) {
 	for _, name := range []string{"stalls (1).csv", "a, b [2].csv", "file(1).csv"} {
 		WriteFile(t, name, somePauses)
 		MustRun(t, "compare", "--trials", "2", "--pauses", name)
-		MustRun(t, "grid", "--trials", "2", "--vary", `pause=1s,file("`+name+`")`)
+		MustRun(t, "grid", "--trials", "2", "--pause-p", "0.29", "--vary", `pause=1s,file("`+name+`")`)
 	}
 	MustRun(t, Words("lanes --seed 7 -o run.log")...)
 	MustRun(t, Words("explain mutex/ricart-agrawala --variant 1,2 --question -o sheets")...)

@@ -26,7 +26,7 @@ func TestNoResultNamesTheAuthorsFolder(t *testing.T) {
 	const some = "svg tex md csv"
 	for i, c := range [][2]string{
 		{"margin --trials 5 --pauses ~/p.csv", some + " png pdf eps json html txt"},
-		{"grid --trials 5 --vary pause=file(~/p.csv),1s", some},
+		{"grid --trials 5 --vary pause=file(~/p.csv),1s" + EssayPauseP, some},
 		{"compare --sampling rare --trials 200 --pause=file(~/p.csv)", some},
 		{"trials --trials 5 --pauses ~/p.csv", some},
 		{"lanes --seed 7 --pauses ~/p.csv", "svg md"},

@@ -67,7 +67,7 @@ func TestBrowserCountsAsTheCommandLine(t *testing.T) {
 		flags string
 	}{
 		{3000, ""}, {8000, "--lease 8s --clients 5"}, {3000, "--failover lossy --seed 40"}, {3000, "--early-release"}, {3000, "--rmw --writes 2"},
-		{3000, "--sources pauses --pause-p 0.6"},
+		{3000, "--sources pauses --pause-p 0.6" + EssayPause},
 	} {
 		args := append(strings.Fields(c.flags), "--trials", "200")
 		MustRun(t, append([]string{"player", "-o", "race.html"}, args...)...)

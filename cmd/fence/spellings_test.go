@@ -137,7 +137,7 @@ func TestEveryInputReadsEveryDuration(t *testing.T) {
 		args       []string
 	}{
 		{"", "", []string{"compare", "--trials", "2", "--lease", mark}},
-		{"", "", []string{"compare", "--trials", "2", "--pause", mark}},
+		{"", "", []string{"compare", "--trials", "2", "--pause", mark, "--pause-p", "0.29"}},
 		{"m.log", "0 | a | grant | to=b until=5\n", []string{"audit", "m.log", "--all", "--margin", mark}},
 		{"", "", []string{"run", "mutex/coordinator", "--until", mark}},
 		{"", "", []string{"run", "mutex/coordinator", "--set", "fault=at 1ms pause P1 for " + mark}},

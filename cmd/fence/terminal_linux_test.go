@@ -84,7 +84,7 @@ func TestTerminalShowsACausalPathOnce(t *testing.T) {
 func TestTerminalKeepsTheVictimOfAnAttempt(t *testing.T) {
 	testenv.Slow(t)
 	out := plainTerminal(t)("explain --sampling rare --lease 5s --sources pauses --pause lognormal(300ms,0.6) " +
-		"--posture check --seed 12167 -q")
+		"--pause-p 0.29 --think uniform(250ms,17.5s) --posture check --seed 12167 -q")
 	Mentions(t, Unwrapped(out), "C1 gets the lock", "applies C1's write", "C1's work is destroyed", "accurate tails",
 		"add -o attempt.svg")
 	if strings.Contains(out, "extra faults") {

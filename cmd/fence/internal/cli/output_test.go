@@ -152,8 +152,9 @@ func TestMetaSaysWhatMadeTheFile(t *testing.T) {
 		len(meta.Params) != len(fencekit.Parameters()) { // with end, and without a warm-up of 0
 		t.Errorf("got %+v", meta)
 	}
-	out := MustRun(t, "compare", "--trials", "4", "--pause", "uniform(1s, 2s)")
-	if want := "\nfence compare --trials 4 --pause 'uniform(1s, 2s)'\n"; !strings.Contains(out, want) {
+	out := MustRun(t, "compare", "--trials", "4", "--pause", "uniform(1s, 2s)", "--pause-p", "0.29")
+	want := "\nfence compare --trials 4 --pause 'uniform(1s, 2s)' --pause-p 0.29\n"
+	if !strings.Contains(out, want) {
 		t.Errorf("table: got\n%s\nwant it to hold %q", out, want)
 	}
 }

@@ -35,6 +35,17 @@ const WrongStampLog = `0 | P1 | local | id=a vc=[1,0] lamport=1
 const OneLongPause = " --lease 10s --work 2s --pause-p 0.05 --sources pauses --think 0s --horizon 30s " +
 	"--pause lognormal(100ms,0.75) "
 
+// These flags give the defaults of the lease model. A fault of the user's needs its size and its rate, and may need the
+// work and the think time too.
+const (
+	EssayPause     = " --pause uniform(1s,17s) "
+	EssayPauseP    = " --pause-p 0.29 "
+	EssayStep      = " --step uniform(150ms,2.5s) "
+	EssayStepEvery = " --step-every exp(18s) "
+	EssayWork      = " --work uniform(390ms,2850ms) "
+	EssayThink     = " --think uniform(250ms,17.5s) "
+)
+
 // BrokenParts is an engine whose fence admits whatever comes.
 func BrokenParts() lease.Parts {
 	return lease.Parts{Judge: func(t *lease.Timeline, p lease.Posture, each lease.Observer) lease.Counts {

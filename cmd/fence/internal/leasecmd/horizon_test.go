@@ -13,7 +13,8 @@ import (
 // withLongPauses runs a command with pauses that are longer than the horizon.
 func withLongPauses(t *testing.T, args ...string) Result {
 	t.Helper()
-	r := Fence(append(args, "--lease", "10s", "--work", "uniform(1.3s,9.5s)", "--pause", "3m")...)
+	r := Fence(append(args, "--lease", "10s", "--work", "uniform(1.3s,9.5s)", "--pause", "3m",
+		"--pause-p", "0.29")...)
 	if r.Code != 0 {
 		t.Fatalf("%v: exit code %d: %s", args, r.Code, r.Errors)
 	}
@@ -67,7 +68,8 @@ func TestAWrittenScheduleReplaysItsFinishedRun(t *testing.T) {
 
 func TestOrdinaryRunsHaveNoCaveat(t *testing.T) {
 	for _, flag := range []string{"", "--lease 3001ms", "--lease 10s", "--lease 15s", "--clients 10", "--margin 1s",
-		"--work 1s", "--writes 3", "--pause exp(2s)", "--pause-p 0.05", "--think exp(1s)", "--wire exp(100ms)",
+		"--work 1s", "--writes 3", "--pause exp(2s)" + EssayPauseP, "--pause-p 0.05" + EssayPause,
+		"--think exp(1s)", "--wire exp(100ms)",
 		"--clock monotonic", "--rmw", "--failover lossy", "--early-release", "--horizon 10m"} {
 		if r := Fence(Words("compare -f csv " + flag)...); r.Code != 0 || r.Errors != "" {
 			t.Errorf("%s: exit code %d: %s", flag, r.Code, r.Errors)

@@ -12,11 +12,11 @@ import (
 func TestAFlagWithAnExpressionEqualsItsValue(t *testing.T) {
 	const common = " --trials 5 --postures check -f csv"
 	for args, same := range map[string]string{
-		"compare --margin lease/3 --lease 6s":    "compare --margin 2s --lease 6s",
-		"compare --pause exp(2*lease)":           "compare --pause exp(6s)",
-		"compare --sources all --wire lease/3":   "compare --sources all --wire 1s",
-		"compare --margin 1s+500ms":              "compare --margin 1.5s",
-		"grid --margin lease-4s --vary lease=5s": "grid --margin 1s --vary lease=5s",
+		"compare --margin lease/3 --lease 6s":         "compare --margin 2s --lease 6s",
+		"compare --pause exp(2*lease) --pause-p 0.29": "compare --pause exp(6s) --pause-p 0.29",
+		"compare --sources all --wire lease/3":        "compare --sources all --wire 1s",
+		"compare --margin 1s+500ms":                   "compare --margin 1.5s",
+		"grid --margin lease-4s --vary lease=5s":      "grid --margin 1s --vary lease=5s",
 	} {
 		got, want := MustRun(t, strings.Fields(args+common)...), MustRun(t, strings.Fields(same+common)...)
 		if got != want {

@@ -129,16 +129,20 @@ func TestPausesWithoutARateAreRefused(t *testing.T) {
 	}
 	Says(t, "compare --trials 2 --pause file(rated.csv)*writes --writes 2", "pause-rate 0.02")
 	for _, args := range []string{"--pause file(bare.csv) --pause-p 0.5", "--pause file(bare.csv) --pause-rate 0.1",
-		"--pause uniform(1s,2s)", "--params bare.yaml"} {
+		"--pause uniform(1s,2s)" + EssayPauseP, "--params bare.yaml"} {
 		if r := Says(t, "compare --trials 2 "+args); r.Errors != "" {
 			t.Errorf("%s: got %q", args, r.Errors)
 		}
 	}
-	// A parameter file keeps the rate of its recording when another pause takes the place of that.
-	MustRun(t, "compare", "--pause", "file(rated.csv)", "--print-params", "-o", "p.yaml")
+	// A parameter file that states the rate of its recording keeps it when another pause takes the place of that.
+	WriteFile(t, "p.yaml", strings.ReplaceAll(Files(t)["rated.yaml"], "\n# pause-", "\npause-"))
 	const kept = "fence: pause-rate = 0.02 from p.yaml still applies to pauses that have no recorded rate; "
 	Says(t, "compare --trials 2 --params p.yaml --pause 5ms", kept)
 	Says(t, "grid --trials 2 --params p.yaml --postures check --vary pause=5ms,6ms", kept)
+	const varied = "grid --trials 20 -f csv --params p.yaml --vary pause=4s,5s"
+	if MustRun(t, Words(varied)...) != MustRun(t, Words(varied+" --pause-rate 0.02")...) {
+		t.Error("the varied pauses do not come at the file's rate")
+	}
 	for _, args := range []string{"", " --pause 500ms --pause-rate 1", " --pause 500ms --vary pause-rate=1,2"} {
 		if r := Says(t, "grid --trials 2 --postures check --vary lease=2s,3s --params p.yaml"+args); r.Errors != "" {
 			t.Errorf("%s: got %q", args, r.Errors)
@@ -160,11 +164,11 @@ func TestWhichColumnOfARecordingIsSaid(t *testing.T) {
 	const two = "fence: two.csv has several columns that may hold durations: pause_ms is used, not gc_ms; " +
 		"to use the other, write file(two.csv,gc_ms)"
 	for args, want := range map[string]string{
-		"compare --pause file(stamps.csv) --pause-p 0.1":                 "pause file(stamps.csv,pause_ms). ",
-		"compare --pause file(two.csv)":                                  two,
-		"compare --params p.yaml":                                        two,
-		"grid --postures check --vary pause=file(two.csv),1s":            two,
-		"grid --postures check --think file(two.csv) --vary lease=2s,3s": two,
+		"compare --pause file(stamps.csv) --pause-p 0.1":                    "pause file(stamps.csv,pause_ms). ",
+		"compare --pause file(two.csv)":                                     two,
+		"compare --params p.yaml":                                           two,
+		"grid --postures check --vary pause=file(two.csv),1s" + EssayPauseP: two,
+		"grid --postures check --think file(two.csv) --vary lease=2s,3s":    two,
 	} {
 		if r := Says(t, args+" --trials 2", want); strings.Count(r.Errors, "several columns") > 1 {
 			t.Errorf("%s: said more than once: %s", args, r.Errors)
@@ -246,14 +250,15 @@ func TestFaultsThatWouldNotRunAreRefused(t *testing.T) {
 func TestHandWrittenParameterFilesAreNeverRefused(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, c := range []struct{ file, flags, same string }{
-		{"pause: 5s", "", "--pause 5s --sources pauses"},
+		{"pause: 5s", "", "--pause 5s --sources pauses" + EssayPauseP},
 		{"pause-p: 0.29", "", "--sources pauses"},
-		{"pause: 5s", "--wire 1s", "--pause 5s --wire 1s --sources pauses,delay"},
-		{"step: 2s", "", "--step 2s --sources all"},
-		{"step: 2s", "--drift 5", "--step 2s --drift 5 --sources all,drift"},
-		{"step: 2s", "--pause 5s", "--step 2s --pause 5s --sources pauses,steps"},
+		{"pause: 5s", "--wire 1s", "--pause 5s --wire 1s --sources pauses,delay" + EssayPauseP},
+		{"step: 2s", "", "--step 2s --sources all" + EssayStepEvery},
+		{"step: 2s", "--drift 5", "--step 2s --drift 5 --sources all,drift" + EssayStepEvery},
+		{"step: 2s", "--pause 5s" + EssayPauseP,
+			"--step 2s --pause 5s --sources pauses,steps" + EssayPauseP + EssayStepEvery},
 		{"drift: 90000", "", "--drift 90000 --sources all,drift"},
-		{"pause-p: 0", "", "--pause-p 0 --sources all"},
+		{"pause-p: 0", "", "--pause-p 0 --sources all" + EssayPause},
 		{"failover-every: 1s\nwire-off: 1s", "", ""},
 		{"sources: pauses\nwire: 9s", "", "--sources pauses"},
 	} {
@@ -284,18 +289,19 @@ func TestGridReplicatesBySeed(t *testing.T) {
 func TestParametersThatDecideNothingAreNamed(t *testing.T) {
 	testenv.Slow(t)
 	for args, want := range map[string]string{
-		"compare --drift 500 --sources all,drift":                   "",
-		"compare --drift 500 --pause 5s":                            "",
-		"compare --failover-every 17s --failover lossy":             "",
-		"grid --vary drift=1,2 --sources drift":                     "",
-		"grid --vary failover-every=17s --vary failover=none,lossy": "",
-		"grid --vary sources=none,pauses --vary pause=1s,2s":        "",
-		"compare --step 2s --pause 5s --clock monotonic": "step has no effect: clock = monotonic, " +
+		"compare --drift 500 --sources all,drift":                          "",
+		"compare --drift 500 --pause 5s" + EssayPauseP:                     "",
+		"compare --failover-every 17s --failover lossy":                    "",
+		"grid --vary drift=1,2 --sources drift":                            "",
+		"grid --vary failover-every=17s --vary failover=none,lossy":        "",
+		"grid --vary sources=none,pauses --vary pause=1s,2s" + EssayPauseP: "",
+		"compare --step 2s --pause 5s --clock monotonic" + EssayPauseP: "step has no effect: clock = monotonic, " +
 			"which ignores clock steps",
-		"compare --pause 5s --clock monotonic":                      "clock has no effect: sources = pauses does not include steps",
+		"compare --pause 5s --clock monotonic" + EssayPauseP: "clock has no effect: " +
+			"sources = pauses does not include steps",
 		"sources --drift 500":                                       "", // which the command turns on
 		"failover --failover-every 17s":                             "",
-		"drift --step 2s":                                           "",
+		"drift --step 2s" + EssayStepEvery:                          "",
 		"lanes --pick same-token --failover-every 9s":               "",
 		"grid --trials 2 --vary lease=2s,3s --print-params --quiet": "",
 		"grid --trials 2 --vary lease=2s,3s --print-params":         "--print-params does not write --vary",
@@ -320,10 +326,13 @@ func TestRecordingsThatAreVariedBringTheirRates(t *testing.T) {
 	WriteFile(t, "often.csv", "# recorded: 10s\npause_ms\n4000\n5000\n")
 	WriteFile(t, "bare.csv", "pause_ms\n4000\n5000\n")
 	const one = "fence: using pause-rate = 0.02 a second, from the recording file(rated.csv,pause_ms);"
-	r := Says(t, "grid --trials 20 --postures check --wide --vary pause=file(rated.csv),file(often.csv),uniform(4s,5s) -f csv",
+	WriteFile(t, "p.yaml", "pause: 1s\npause-p: 0.29\n") // the rate of the pause that is no recording
+	r := Says(t, "grid --trials 20 --postures check --wide -f csv --params p.yaml "+
+		"--vary pause=file(rated.csv),file(often.csv),uniform(4s,5s)",
 		one, "pause-rate = 0.2 a second, from the recording file(often.csv,pause_ms)")
 	lines := strings.Split(r.Out, "\n")
-	for i, args := range []string{"--pause file(rated.csv)", "--pause file(often.csv)", "--pause uniform(4s,5s)"} {
+	for i, args := range []string{"--pause file(rated.csv)", "--pause file(often.csv)",
+		"--pause uniform(4s,5s)" + EssayPauseP} {
 		alone := Says(t, "compare --trials 20 --postures check -f csv "+args)
 		_, want, _ := strings.Cut(strings.Split(alone.Out, "\n")[1], "check,")
 		if _, got, _ := strings.Cut(lines[1+i], "check,"); got != want || want == "" {
@@ -354,6 +363,7 @@ func TestALaterRecordingOverAParameterFile(t *testing.T) {
 	WriteFile(t, "second.csv", "# recorded: 100s\npause_ms\n4000\n5000\n")
 	WriteFile(t, "bare.csv", "pause_ms\n4000\n5000\n")
 	WriteFile(t, "rate.yaml", "pause-rate: 0.5\n")
+	WriteFile(t, "both.yaml", "pause: file(first.csv)\npause-rate: 0.05\n")
 	WriteFile(t, "often.yaml", "pause: file(first.csv)\npause-p: 0.5\n")
 	MustRun(t, "compare", "--quiet", "--pause", "file(first.csv)", "--print-params", "-o", "first.yaml")
 	MustRun(t, "compare", "--print-params", "-o", "published.yaml")
@@ -363,17 +373,20 @@ func TestALaterRecordingOverAParameterFile(t *testing.T) {
 	for _, c := range [][2]string{
 		{"compare --params first.yaml --pause file(second.csv)", second},
 		{"compare --params first.yaml --pause file(second.csv)", "used pause-rate 0.02, pause"},
+		{"compare --params first.yaml", "using pause-rate = 0.05 a second, from the recording file(first.csv"},
 		{"compare --params published.yaml --pause file(second.csv)", second},
 		{"grid --params first.yaml --vary pause=file(second.csv)", second},
 		{"compare --params rate.yaml --pause file(second.csv)", stays},
 		{"grid --params rate.yaml --vary pause=file(second.csv)", stays},
-		{"compare --params rate.yaml --pause file(second.csv)", "used pause-rate 0.5, pause"},
-		{"compare --params first.yaml --pause file(second.csv) --pause-p 0.1",
+		{"compare --params rate.yaml --pause file(second.csv)", "also has lease 3s, writes 1, pause-rate 0.5 "},
+		{"compare --params both.yaml --pause file(second.csv)", second},
+		{"compare --params first.yaml --pause file(second.csv) --pause-p 0.1", "used pause-p 0.1, pause"},
+		{"compare --params both.yaml --pause file(second.csv) --pause-p 0.1",
 			"pause-p has no effect: pause-rate overrides it"},
 	} {
 		Says(t, c[0]+" --trials 2", c[1])
 	}
-	for _, args := range []string{"--params first.yaml", "--params often.yaml",
+	for _, args := range []string{"--params both.yaml", "--params often.yaml",
 		"--params first.yaml --pause file(second.csv) --pause-rate 3"} {
 		if r := Says(t, "compare --trials 2 "+args); r.Errors != "" {
 			t.Errorf("%s: got %q", args, r.Errors)
@@ -447,7 +460,7 @@ func TestAPausePThatARateOverrulesIsSaid(t *testing.T) {
 		"compare --params rate.yaml":                                                "",
 		"compare --pause-p 0.5":                                                     "",
 	} {
-		r := Fence(Words(args + " --trials 2")...)
+		r := Fence(Words(args + EssayPause + "--trials 2")...)
 		got := Unwrapped(r.Out + r.Errors)
 		warns := strings.Contains(got, "has no effect")
 		if r.Code != cli.ExitFine || warns != (want != "") || !strings.Contains(got, want) {

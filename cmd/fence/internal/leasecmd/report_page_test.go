@@ -208,7 +208,7 @@ func TestAReportOnYourLease(t *testing.T) {
 		t.Errorf("the page does not say what is assumed:\n%.2000s", page)
 	}
 	MustRun(t, "report", "-o", "rated", "--pause-rate", "0.1", "--sources", "pauses", "--clients", "1",
-		"--early-release")
+		"--early-release", "--pause", "uniform(1s,17s)")
 	if page := Files(t)["rated/report.md"]; !strings.Contains(page, "| pause-rate | 0.1 |") ||
 		strings.Contains(page, "| pause-p |") {
 		t.Errorf("pause-p is assumed, though a rate replaces it:\n%.3000s", page)

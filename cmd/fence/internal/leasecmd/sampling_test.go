@@ -89,7 +89,7 @@ func TestARoughRateHasNoEstimate(t *testing.T) {
 func TestARecordingIsNoAllClear(t *testing.T) {
 	for _, line := range []string{"compare", "margin", "grid --vary margin=0s,1s"} {
 		out := MustRun(t, Words(line+" --sampling rare --trials 100 --lease 5s --work 2s --sources pauses "+
-			"--pause file(../../../../fencekit/testdata/rare-pauses.csv) --pause-p 0.29")...)
+			"--pause file(../../../../fencekit/testdata/rare-pauses.csv) --pause-p 0.29"+EssayThink)...)
 		answer, _, _ := strings.Cut(out, "\n\n")
 		Mentions(t, answer, "recorded")
 		Mentions(t, out, "sampling error of 1,000 recorded pauses", "Record for longer")

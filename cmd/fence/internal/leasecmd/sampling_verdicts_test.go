@@ -35,7 +35,7 @@ func TestRareVerdictsClaimNoMoreThanTheRowsShow(t *testing.T) {
 			"unlocked_arrived"},
 		{"grid --vary margin=0s,1s" + lossy, []string{"may happen more than once a year in 6 of 6 rows"},
 			"unlocked_arrived"},
-		{margin + " --sources pauses --pause pareto(200ms,3) --rmw --trials 4000",
+		{margin + " --sources pauses --pause pareto(200ms,3) --rmw --trials 4000" + EssayPauseP,
 			[]string{"No margin up to 1 s is enough", "With a margin of 1 s, an update is lost"}, "already rarer"},
 		// 3/2,000 of one hold in 1,000, at about 8 million holds a year, are 13 pauses. One in 21 passes the check.
 		{"compare" + recorded + "file(short.csv)", []string{"is destroyed at most 1", "happens at most 0."},
@@ -56,7 +56,7 @@ func TestRareVerdictsClaimNoMoreThanTheRowsShow(t *testing.T) {
 		{"compare --trials 1", []string{"or an expiry check, newer work is destroyed at an unknown rate",
 			"leave out --trials"}, "NaN"},
 	} {
-		out := MustRun(t, Words(test.line+" --sampling rare --lease 10s --work 2s --gap 100ms")...)
+		out := MustRun(t, Words(test.line+" --sampling rare --lease 10s --work 2s --gap 100ms"+EssayThink)...)
 		Mentions(t, out, test.want...)
 		if strings.Contains(strings.Join(strings.Fields(out), " "), test.absent) {
 			t.Errorf("%s: want no %q in\n%s", test.line, test.absent, out)

@@ -84,7 +84,7 @@ func TestFlagsOverrideTheParameterFile(t *testing.T) {
 	t.Chdir(t.TempDir())
 	flags := strings.Fields(`--clients 5 --lease 4s --margin 100ms --think exp(3s) --work uniform(0.1,0.4) --pause-p 0.5 --sources pauses,drift
 		--failover lossy --failover-loses 0-3 --release owner+token --early-release --clock monotonic --rmw --fence reads+writes --drift -50
-		--end cut`)
+		--end cut` + EssayPause)
 	MustRun(t, append([]string{"compare", "--print-params", "-o", "p.yaml"}, flags...)...)
 	if got, want := Files(t)["p.yaml"],
 		MustRun(t, append([]string{"lanes", "--print-params"}, flags...)...); got != want {

@@ -15,8 +15,8 @@ func TestSweepsWarnOnceAndOnlyAboutWhatRuns(t *testing.T) {
 	const costs, grid = "costs locks --algorithms plain -n 2,3 --runs 2 --set renew=3s ", "grid --trials 2 "
 	for args, want := range map[string]string{
 		costs + "--set lose-p=0.1 --set lose=none --set lose=renew": "",
-		grid + "--vary pause-rate=1,2 --pause-p 0.3":                "pause-p has no effect",
-		grid + "--vary pause-rate=0,2 --pause-p 0.3":                "",
+		grid + "--vary pause-rate=1,2 --pause-p 0.3" + EssayPause:   "pause-p has no effect",
+		grid + "--vary pause-rate=0,2 --pause-p 0.3" + EssayPause:   "",
 		grid + "--vary margin=0s,1s --postures fencing":             "margin has no effect",
 		grid + "--vary lease=10s,15s --margin 5s":                   "", // no row has the default lease of 3 s
 		grid + "--vary lease=3s,10s --margin 5s":                    "(lease 3 s with posture “check”)",

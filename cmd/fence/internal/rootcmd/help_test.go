@@ -21,7 +21,8 @@ func TestTablesFitAScreen(t *testing.T) {
 	WriteFile(t, "run.log", MustRun(t, "lanes", "-f", "log", "--seed", "3"))
 	for _, args := range []string{
 		"compare --postures all", "compare --postures all --wide", "sources --wide", "sources --trials 2000 --postures unprotected", "margin --wide",
-		"failover --postures all", "control", "grid --vary lease=2s --vary pause=uniform(1s,17s) --rmw",
+		"failover --postures all", "control",
+		"grid --vary lease=2s --vary pause=uniform(1s,17s) --rmw" + EssayPauseP + EssayWork,
 		"grid --vary lease=2s,3s --vary margin=0s..2s/100ms --trials 2 --heat both_held_ms", "trials --trials 4", "trials --trials 2 --wide",
 		"explain --seed 1", "claims", "audit run.log", "lanes", "compare --think mix(0.15:uniform(50ms,540ms),0.85:uniform(5ms,40ms))",
 		"-h", "compare -h", "report -h", "audit -h", "claims -h", "grid -h", "lanes -h", "trials -h", "explain -h",
