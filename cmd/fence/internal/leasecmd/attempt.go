@@ -68,16 +68,27 @@ func (x *attemptExplainer) explain(m *model) error {
 			screen.Body = slices.Insert(screen.Body, 0, document.Block(document.Sentences(rare.about)))
 			screen.Ran = fmt.Sprintf("Attempt %s; %s; %s", lease.HoldID(c, n), e.Postures[0].Name, e.Describe())
 			screen.More += " For a picture, add -o attempt.svg"
-			if !screen.Fits() { // the story matters more than the method
-				screen.Body[0] = document.Sentences(rare.summary)
-			}
-			return x.o.WriteBrief(screen)
+			return x.o.WriteBrief(fitStory(screen, rare.summary))
 		}
 		if rare.about != "" {
 			why = strings.TrimSpace(rare.about + " " + why)
 		}
 		return x.o.WriteText(screen.Answer + "\n\n" + told(x.o, e, story, why))
 	})
+}
+
+// fitStory shortens the screen of an attempt if it is too long. Its body begins with the rarity of the trial and the
+// story, which matters more than the method of sampling, and more than what other postures would do.
+func fitStory(screen *document.Brief, rarity string) *document.Brief {
+	if !screen.Fits() {
+		screen.Body[0] = document.Sentences(rarity)
+	}
+	short := *screen
+	short.Body = screen.Body[:2]
+	if !screen.FitsRequired() && short.FitsRequired() {
+		return &short
+	}
+	return screen
 }
 
 // pick finds the attempt that is meant: by name, by client and number, by its place among the grants, or the worst.
