@@ -56,6 +56,9 @@ func isCausedByPause(l *trace.Log, first, second int) bool {
 		to = l.Events[second+i].At
 	}
 	lease := nodeKnobs{l.Events[first].Actor, *loggedSetting(l)}.mean("lease")
+	if lease == 0 { // a function decides it
+		lease = lastLease(l.Events[:second], l.Events[first].Actor)
+	}
 	var paused time.Duration
 	for _, e := range l.Events[:second] {
 		if e.Kind != trace.KindPause || !isHolder(e) {
@@ -70,4 +73,16 @@ func isCausedByPause(l *trace.Log, first, second int) bool {
 		}
 	}
 	return paused > 0 && paused >= to-from
+}
+
+// lastLease returns the length of the latest lease that a client was granted or has renewed, or 0 if there is none.
+func lastLease(events []trace.Event, client string) time.Duration {
+	for _, e := range slices.Backward(events) {
+		isGrant := e.Kind == trace.KindGrant && e.First("to") == client
+		isRenewal := e.Kind == trace.KindRenew && e.First("by") == client
+		if until, err := e.Duration("until"); (isGrant || isRenewal) && err == nil {
+			return until - e.At
+		}
+	}
+	return 0
 }
