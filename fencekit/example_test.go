@@ -157,7 +157,7 @@ func ExampleGrid() {
 		fencekit.Axis{Name: "pause-p", Values: []string{"0.29"}})
 	show(f, err, "lease_ms", "pause", "posture", "abort_pct", "work_destroyed")
 	// Output:
-	// 150 trials (seeds 1 to 150). The trials have pauses. The workload has 3 clients, think uniform(250ms,17.5s), work uniform(390ms,2.85s) and gap 25ms, and the model also has writes 1 and wire-off 5ms. The rows differ in lease (3s, 10s), pause (uniform(1s,17s), lognormal(20ms,1.2)) and pause-p (0.29)
+	// 150 trials (seeds 1 to 150). The trials have pauses. The workload has 3 clients, think uniform(250ms,17.5s), work uniform(390ms,2.85s) and gap 25ms, and the model also has 1 write per hold and wire-off 5ms. The rows differ in lease (3s, 10s), pause (uniform(1s,17s), lognormal(20ms,1.2)) and pause-p (0.29)
 	// lease_ms  pause                posture  abort_pct  work_destroyed
 	//     3000  uniform(1s,17s)      check      27.4059              16
 	//     3000  lognormal(20ms,1.2)  check       0.0823               0

@@ -69,8 +69,11 @@ func TestWhatMovesAResultIsGivenOrPrinted(t *testing.T) {
 				continue
 			}
 			want := name + " " + a.Get(&e.Params)
-			if name == "clients" {
+			switch name {
+			case "clients":
 				want = a.Get(&e.Params) + " clients"
+			case "writes":
+				want = a.Get(&e.Params) + " write per hold"
 			}
 			printed++
 			for _, caption := range []string{table.Select("abort_pct").String(), table.Frame().Caption()} {

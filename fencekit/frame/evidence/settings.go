@@ -59,6 +59,8 @@ func DescribeSettings(notes []frame.Note, isStated func(name string) bool) (clau
 			workload = append(workload, values[i]+" clients")
 		case slices.Contains(Workload, name):
 			workload = append(workload, name+" "+values[i])
+		case name == "writes" && values[i] == "1":
+			others = append(others, "1 write per hold")
 		default:
 			others = append(others, name+" "+values[i])
 		}

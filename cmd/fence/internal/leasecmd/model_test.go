@@ -378,7 +378,7 @@ func TestALaterRecordingOverAParameterFile(t *testing.T) {
 		{"grid --params first.yaml --vary pause=file(second.csv)", second},
 		{"compare --params rate.yaml --pause file(second.csv)", stays},
 		{"grid --params rate.yaml --vary pause=file(second.csv)", stays},
-		{"compare --params rate.yaml --pause file(second.csv)", "also has lease 3s, writes 1, pause-rate 0.5 "},
+		{"compare --params rate.yaml --pause file(second.csv)", "also has lease 3s, 1 write per hold, pause-rate 0.5 "},
 		{"compare --params both.yaml --pause file(second.csv)", second},
 		{"compare --params first.yaml --pause file(second.csv) --pause-p 0.1", "used pause-p 0.1, pause"},
 		{"compare --params both.yaml --pause file(second.csv) --pause-p 0.1",
