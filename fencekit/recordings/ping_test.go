@@ -37,6 +37,7 @@ func TestConsecutiveLostPingsAreAnOutage(t *testing.T) {
 		{"by dates", dated, "[16s-20s@0s] over 20s", ""},
 		{"by the stated length", "# recorded: 10s\n" + bsdTitle + replies(0, 0, 9), "[7s-9s@0s] over 10s", ""},
 		{"without any time", bsdTitle + replies(0, 0, 9), "does not say how long", ""},
+		{"IPv6 on Linux", "PING ::1(::1) 56 data bytes\n" + replies(0, 1, 2, 3) + pingTotals(3, 3, 2000), "[] over 2s", ""},
 		{"numbers wrap", replies(1, 65534, 65539), "[3s-5s@0s] over 5s", ""},
 		{"at both ends", iputilsTitle + replies(0, 4) + pingTotals(9, 1, 8000), "[2s-4s@0s 4s-6s@4s] over 8s", ""},
 		{"until the last line", replies(1, 1, 2) + "no answer yet for icmp_seq=5\n", "[2s-4s@0s] over 4s", ""},
