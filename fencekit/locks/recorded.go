@@ -1,6 +1,7 @@
 package locks
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"iter"
@@ -47,9 +48,9 @@ func addRecordedDefaults(defaults map[string]string, s protocol.Setting, hasLead
 		}
 	}
 	every := s.Knobs["outage-every"]
-	isOnlyRecorded := protocol.NamesFile(s.Knobs["outage"]) && every == "" && s.Knobs["outages"] == ""
-	if isOnlyRecorded || every == recorded.Times {
-		defaults["outage-every"] = recorded.Times
+	isUncounted := protocol.NamesFile(s.Knobs["outage"]) && s.Knobs["outages"] == ""
+	if isUncounted || every == recorded.Times {
+		defaults["outage-every"] = cmp.Or(every, recorded.Times)
 		defaults["outages"] = strconv.Itoa(mostFaults)
 	}
 }
