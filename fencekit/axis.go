@@ -17,7 +17,8 @@ type Axis struct {
 	Name   string   // the name of one of the Parameters, or seed
 	Values []string // each may be an expression, as for [Experiment.Set]
 	// Rated applies to an axis of the parameter pause or step, whose recordings set the rate of that fault unless the
-	// experiment has one. If it is true, they also replace a rate from a parameter file or a field of Params.
+	// experiment has one. If it is true, they also replace a rate in Params, or one that a parameter file
+	// gives for its own fault.
 	Rated bool
 }
 

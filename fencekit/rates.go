@@ -95,7 +95,8 @@ func (e *Experiment) followRecordings(name string, before *lease.Params) error {
 		p.StepEvery = published().StepEvery
 	}
 	rates := RateParameters(name)
-	if rates == nil || slices.ContainsFunc(rates, e.gives) {
+	isFiledAlone := slices.ContainsFunc(rates, e.isFiled) && !e.isFiled(name) // a file's rate goes with the file's fault
+	if rates == nil || slices.ContainsFunc(rates, e.gives) || isFiledAlone {
 		return nil
 	}
 	return UseRecordedRate(p, name)
