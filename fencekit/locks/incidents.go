@@ -44,7 +44,7 @@ func incidents() []protocol.Algorithm {
 			"etcd: paused servers starve the renewals (jepsen.io/analyses/etcd-3.4.3)",
 			`lease=2s renew=667ms queue=session wake-dead=yes on-loss=continue timeout=1m look=1m
 			holds=10 think=0s read=plain work=uniform(0s,2s) writes=1
-			outages=5 outage=5s outage-hits=2 outage-kind=hold`),
+			outages=5 outage=5s outage-every=5s outage-hits=2 outage-kind=hold`),
 	}
 }
 
