@@ -87,7 +87,7 @@ func TestAWarmUpOmitsTheFirstHoldsOfALongRun(t *testing.T) {
 			*every = dist.Must(dist.Parse("exp(" + every.Mean().String() + ")"))
 		}
 		if p.HasRandomPhases() { // and so would periodic clients
-			p.Think = dist.Must(dist.Exponential(p.Think.Mean()))
+			p.Think = dist.Must(dist.Exponential(p.Think.Mean() + p.Lease))
 		}
 		got := NewRunner(&p, Postures(), Parts{}).Trial(i)
 		whole, start := p, p
