@@ -60,19 +60,22 @@ func shortestLead(c nodeKnobs) time.Duration {
 
 // unsteadyKnobs returns the knobs whose faults come a fixed number of times, or grow as a run goes on.
 func unsteadyKnobs(s protocol.Setting) []string {
-	nodes := append(clientsOf(s), nodeKnobs{serviceName, s})
+	clients := clientsOf(s)
+	service := nodeKnobs{serviceName, s}
 	knobs := []string{"quit", "suspend", "step", "stall", "fault", "outages", "failovers"}
 	if s.Knobs["expiry"] == "stamp" { // the clocks move ever further apart
 		knobs = append(knobs, "drift")
 	}
-	if slices.ContainsFunc(clientsOf(s), neverLearns) {
+	if slices.ContainsFunc(clients, neverLearns) {
 		knobs = append(knobs, "lose")
 	}
 	knobs = sliceutil.Where(knobs, func(knob string) bool {
-		return s.Knobs[knob] != strconv.Itoa(mostFaults) &&
-			slices.ContainsFunc(nodes, func(n nodeKnobs) bool { return n.has(knob) })
+		recurs := s.Knobs[knob] == strconv.Itoa(mostFaults)
+		hitsClient := slices.ContainsFunc(clients, func(c nodeKnobs) bool { return c.has(knob) })
+		hitsService := service.own(knob) != "" && service.has(knob) // it does not share the clients' values
+		return !recurs && (hitsClient || hitsService)
 	})
-	for _, c := range clientsOf(s) {
+	for _, c := range clients {
 		if c.isIncident("crash-every", "downtime") {
 			knobs = append(knobs, c.key("crash-every"))
 		}
