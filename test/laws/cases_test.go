@@ -18,7 +18,8 @@ import (
 
 // This file has cases whose answers are known, and those that drawn settings do not reach.
 
-const rarePauses = "sampling=rare trials=10240 seed=1 lease=10s work=2s gap=10us wire-off=0s pause=pareto(1ms,2) "
+const rarePauses = "sampling=rare trials=10240 seed=1 lease=10s work=2s gap=10us wire-off=0s pause=pareto(1ms,2) " +
+	"pause-p=0.29 think=uniform(250ms,17.5s) "
 
 func TestKnownRatesOfALeader(t *testing.T) {
 	testenv.Slow(t)
@@ -130,7 +131,8 @@ func TestAShortRecordingProvesNoRate(t *testing.T) {
 	}
 	pause := "file(" + path + ")"
 	for _, sampling := range []string{"plain", "rare"} {
-		q := parse("trials=5000 work=2s lease=5s,1m sources=pauses postures=unprotected sampling=" + sampling)
+		q := parse("trials=5000 work=2s think=uniform(250ms,17.5s) lease=5s,1m sources=pauses postures=unprotected " +
+			"sampling=" + sampling)
 		wantVerdict(t, study.Sweep(q.with("pause", pause).words()...).Least("lease", "unlocked_applied<=1/day"),
 			"undecided", "recording")
 	}

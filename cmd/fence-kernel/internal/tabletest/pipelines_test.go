@@ -68,7 +68,7 @@ var scenarios = []scenario{
 	{name: "violation", parameter: "n", measure: "messages", target: 1000, aIsSound: true,
 		a: elections("algorithm=ring", "loss=0.5"), b: elections("algorithm=ring"), onlyA: "violated the rule"},
 	{name: "warning", parameter: "n", measure: "lost_per_hour", target: 1000, aIsSound: true,
-		a: leaders("algorithm=patroni"), b: leaders("algorithm=etcd"), onlyA: "replicas can lead"},
+		a: leaders("algorithm=kubernetes", "deadline=4500ms"), b: leaders("algorithm=etcd"), onlyA: "replicas can lead"},
 }
 
 // A state is a table in a pipeline, with the test's own account of it.
