@@ -145,11 +145,7 @@ func (r *RareRun) Describe(ctx context.Context, e Experiment, rates frame.Frame)
 	summary = describeRarity(rate, chosen)
 	full = what + summary + method + caveat
 	if chosen && rate.IsFirm() {
-		often := formatPerWrite(rate.PerWrite.Estimate)
-		if !rate.LacksPace {
-			often = ratetext.Often(rate.PerYear.Estimate)
-		}
-		summary = "This happens about " + often + "."
+		summary = "This happens about " + rate.estimatePhrase() + "."
 	}
 	return full, what + summary + caveat, nil
 }

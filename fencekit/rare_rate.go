@@ -79,22 +79,33 @@ func StatedUnit(f frame.Frame) string {
 // It gives only the upper limit of a rate that is not firm.
 func (r RareRate) Often() string {
 	rate := r.Stated()
-	about, atMost := ratetext.Often, ratetext.OftenAtMost
-	if r.LacksPace {
-		about = formatPerWrite
-		atMost = func(x float64) string { return formatPerWrite(ratetext.RoundUp(x)) }
-	}
 	switch {
 	case !r.IsKnown():
 		return "at an unknown rate"
 	case r.IsFirm() && rate.High > 20*rate.Estimate: // the trials lack what may be the main cause
-		return "between " + about(rate.Estimate) + " and " + atMost(rate.High)
+		return "between " + r.estimatePhrase() + " and " + r.limitPhrase()
 	case r.IsFirm():
-		return about(rate.Estimate)
+		return r.estimatePhrase()
 	case r.PerWrite.High == 0:
 		return "never"
 	}
-	return "at most " + atMost(rate.High)
+	return "at most " + r.limitPhrase()
+}
+
+// estimatePhrase returns the estimate of [RareRate.Stated] in words.
+func (r RareRate) estimatePhrase() string {
+	if r.LacksPace {
+		return formatPerWrite(r.PerWrite.Estimate)
+	}
+	return ratetext.Often(r.PerYear.Estimate)
+}
+
+// limitPhrase returns the upper limit of [RareRate.Stated] in words.
+func (r RareRate) limitPhrase() string {
+	if r.LacksPace {
+		return formatPerWrite(ratetext.RoundUp(r.PerWrite.High))
+	}
+	return ratetext.OftenAtMost(r.PerYear.High)
 }
 
 // formatPerWriteWithLimits is like formatPerWrite, and adds the limits for the same number of writes.

@@ -3,6 +3,7 @@ package locks
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -39,7 +40,8 @@ var clientTimings = []string{"lease", "renew", "deadline"}
 
 func clientsWithOwnTimings(s protocol.Setting) (clients []nodeKnobs) {
 	for _, c := range clientsOf(s) {
-		if c.own("lease")+c.own("renew")+c.own("deadline") != "" {
+		isOwn := func(knob string) bool { return c.own(knob) != "" }
+		if slices.ContainsFunc(clientTimings, isOwn) {
 			clients = append(clients, c)
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"fence/fencekit/trace"
 	"fence/internal/textutil"
 )
 
@@ -33,10 +32,9 @@ func (f *Family) settleInForce(a *Algorithm, given Setting) (Setting, *expressio
 func (f *Family) adjusts(s Setting) bool { return f.Presets != nil && !s.isLogged && s.Lesson == nil }
 
 func (s Setting) withAll(values map[string]string) Setting {
-	knobs := maps.Clone(values)
-	for _, name := range slices.Sorted(maps.Keys(s.Knobs)) {
-		knobs[name] = cmp.Or(values[name], s.Knobs[name])
-	}
+	knobs := map[string]string{}
+	maps.Copy(knobs, s.Knobs)
+	maps.Copy(knobs, values)
 	s.Knobs = knobs
 	return s
 }
@@ -75,10 +73,9 @@ func (f *Family) Assumptions(algorithm string, given Setting) (sentences []strin
 	if changes != nil {
 		sentences = append(sentences, "like the real system, "+a.Name+" corrects "+textutil.Join(changes, "and"))
 	}
-	noLog := func() *trace.Log { return nil }
 	for _, k := range f.Knobs {
 		isDefault := cmp.Or(given.Knobs[k.Name], a.Preset[k.Name]) == "" && evaluated.Knobs[k.Name] == k.Default
-		if k.Assumed && isDefault && (f.Unused == nil || f.Unused(k.Name, evaluated, noLog) == "") {
+		if k.Assumed && isDefault && f.mayUse(k.Name, evaluated) {
 			sentences = append(sentences, "the default "+k.Name+"="+k.Default+" is assumed")
 		}
 	}

@@ -165,3 +165,9 @@ func (f *Family) isFollowed(algorithm string, given, evaluated Setting, knob str
 	}
 	return false
 }
+
+// mayUse reports whether a knob can have an effect in a setting, as far as that is known without a run.
+func (f *Family) mayUse(knob string, s Setting) bool {
+	noLog := func() *trace.Log { return nil }
+	return f.Unused == nil || f.Unused(knob, s, noLog) == ""
+}

@@ -132,8 +132,11 @@ func (p *ping) wantsOutages() bool { return p.ofService && p.Column == "" }
 // sent returns the number of requests.
 func (p *ping) sent() int {
 	shown := p.unnumbered + sliceutil.SumOf(p.runs, func(r *pingRun) int { return r.sent })
-	return max(shown, sliceutil.SumOf(p.runs, (*pingRun).requests))
+	return max(shown, p.requestsOfRuns())
 }
+
+// requestsOfRuns returns the number of requests that the sequence numbers and the summaries show.
+func (p *ping) requestsOfRuns() int { return sliceutil.SumOf(p.runs, (*pingRun).requests) }
 
 func (p *ping) finish() error {
 	if p.Durations == nil {

@@ -11,7 +11,6 @@ import (
 	"fence/fencekit/internal/durationtable"
 	"fence/internal/arith"
 	"fence/internal/input/timestamp"
-	"fence/internal/sliceutil"
 )
 
 // A pingRun has the requests of one call of ping. They are counted from 0, since sequence numbers wrap around.
@@ -92,12 +91,12 @@ func (p *ping) interval() time.Duration {
 	if spanned > 0 && intervals > 0 {
 		return spanned / time.Duration(intervals)
 	}
-	return p.Recorded / time.Duration(sliceutil.SumOf(p.runs, (*pingRun).requests))
+	return p.Recorded / time.Duration(p.requestsOfRuns())
 }
 
 // finishOutages completes the reading with the outages in place of the round trips.
 func (p *ping) finishOutages(interval time.Duration) error {
-	requests := sliceutil.SumOf(p.runs, (*pingRun).requests)
+	requests := p.requestsOfRuns()
 	if interval > Unbounded/time.Duration(requests+1) {
 		return errors.New("that spans more than 292 years")
 	}
