@@ -98,8 +98,12 @@ func (p *Parts) Select(column, values string) {
 // describeFixed returns the phrases on the settings that all rows share, unless a column or a selection states them.
 func describeFixed(f frame.Frame) (phrases []string) {
 	names, values := evidence.FixedInAllRows(f)
+	if len(names) == 0 {
+		return nil
+	}
+	isStated := isStatedIn(f)
 	for i, name := range names {
-		if !isStatedIn(f)(name) {
+		if !isStated(name) {
 			phrases = append(phrases, name+" "+values[i])
 		}
 	}
@@ -114,7 +118,10 @@ func describeSettings(f frame.Frame) []string {
 // isStatedIn returns a function that reports whether a parameter's column or a selection of f states a setting.
 func isStatedIn(f frame.Frame) func(name string) bool {
 	restating := f.NotesWhere(func(n frame.Note) bool { return evidence.RestatedColumn(n) != "" })
-	stated := sliceutil.Map(slices.Concat(f.Columns(), sliceutil.Map(restating, evidence.RestatedColumn)), colname.Key)
+	stated := sliceutil.Map(f.Columns(), colname.Key)
+	for _, n := range restating {
+		stated = append(stated, colname.Key(evidence.RestatedColumn(n)))
+	}
 	return func(name string) bool { return slices.Contains(stated, colname.Key(name)) }
 }
 

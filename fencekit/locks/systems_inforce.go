@@ -122,10 +122,13 @@ func derivedTimings(a *protocol.Algorithm, given, s protocol.Setting) map[string
 
 // refuseTimings returns an error if the real system would not start with the timings of some client.
 func refuseTimings(s protocol.Setting) error {
-	for _, c := range append([]nodeKnobs{{"", s}}, clientsWithOwnTimings(s)...) {
+	clients := clientsWithOwnTimings(s)
+	if len(clients) != s.N { // some client has the common timings
+		clients = slices.Insert(clients, 0, nodeKnobs{"", s})
+	}
+	for _, c := range clients {
 		p := c.system()
-		isUnused := c.name == "" && len(clientsWithOwnTimings(s)) == s.N
-		if p == nil || isUnused {
+		if p == nil {
 			continue
 		}
 		l := c.asLease(p)

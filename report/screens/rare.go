@@ -45,12 +45,12 @@ func (t table) rareRates(answer views.RareAnswer, axes []string) []document.Bloc
 	listing.Keep = []int{answer.Row}
 	addColumn(listing, document.Column{Head: "aborted", Optional: true}, t.RowsWhere(),
 		func(i int) document.Cell { return document.Cell{Text: percent(t.Number("abort_pct", i))} })
+	unit := strings.ReplaceAll(fencekit.StatedUnit(t.Frame)[1:], "_", " ")
 	var meanings []string
 	for n, k := range answer.Harms {
 		rates := sliceutil.Map(t.RowsWhere(), func(i int) fencekit.RareRate {
 			return fencekit.ReadRareRate(t.Frame, k, i)
 		})
-		unit := strings.ReplaceAll(fencekit.StatedUnit(t.Frame)[1:], "_", " ")
 		listing.Columns = append(listing.Columns,
 			document.Column{Head: breakInTwo(colname.InLease(k.String())) + "\n" + unit})
 		if n == 0 {
