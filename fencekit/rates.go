@@ -42,8 +42,8 @@ func UseRecordedRate(p *lease.Params, size string) error {
 	if p.Pause.Rate() > 0 {
 		p.PauseRate = p.Pause.Rate()
 	} else if p.Pause.Recordings() != nil {
-		return fmt.Errorf("pause = %s: %s%w", filename.RecordedIn(p.Pause.String()), recorded.WhyNoRate(p.Pause, "pause"),
-			ErrNoRate)
+		why := recorded.WhyNoRate(p.Pause, "pause")
+		return fmt.Errorf("pause = %s: %s%w", filename.RecordedIn(p.Pause.String()), why, ErrNoRate)
 	}
 	return nil
 }
@@ -95,7 +95,8 @@ func (e *Experiment) followRecordings(name string, before *lease.Params) error {
 		p.StepEvery = published().StepEvery
 	}
 	rates := RateParameters(name)
-	isFiledAlone := slices.ContainsFunc(rates, e.isFiled) && !e.isFiled(name) // a file's rate goes with the file's fault
+	// A rate in a parameter file belongs to that file's fault. If the file has none, it belongs to the user's.
+	isFiledAlone := slices.ContainsFunc(rates, e.isFiled) && !e.isFiled(name)
 	if rates == nil || slices.ContainsFunc(rates, e.gives) || isFiledAlone {
 		return nil
 	}

@@ -26,7 +26,9 @@ func (f *Family) Override(logged Setting, changes map[string]string) Setting {
 			isCount := k.Name == fault+"s"
 			isTiming := isCount || k.Name == fault+"-at" || k.Name == fault+"-every"
 			value := logged.valueAt(process, k.Name)
-			if isTiming && (value == k.Default || value == recorded.Times || isCount && wasRecorded) {
+			cameFromRecording := value == recorded.Times || isCount && wasRecorded
+			isUnchosen := value == k.Default || cameFromRecording
+			if isTiming && isUnchosen {
 				delete(s.Knobs, k.Name)
 				delete(s.Knobs, process+k.Name)
 			}

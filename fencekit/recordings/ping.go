@@ -30,7 +30,8 @@ var (
 var (
 	// summaryTotals matches the replies and the time in the summary of a Unix ping. Only iputils prints the time.
 	summaryTotals = lazyregexp.New(`transmitted, (\d+) (?:.*, time (\d+) ?ms)?`)
-	// titleOfIputils matches the end of the first line for IPv4 and IPv6. BSD and BusyBox have a colon after the bracket.
+	// titleOfIputils matches the end of the first line for IPv4 and IPv6. BSD and BusyBox have a colon after the
+	// bracket.
 	titleOfIputils = lazyregexp.New(`bytes of data|\) (?:from .*: )?\d+ data bytes`)
 	// unanswered matches the other lines with a sequence number, such as "no answer yet" and "Request timeout".
 	unanswered = newPattern("icmp_seq", `icmp_seq[= ](\d+)`)

@@ -122,9 +122,10 @@ func (a *Advice) KnowsStepDowns() bool {
 	return a.outages.records != nil || a.pauses.records != nil && a.today.pauses.canStop
 }
 
-// ByLength returns what leases of other lengths come to, up to beyond the longest stretch: rows for a chart. The series "stale writes"
-// has today's other settings in proportion, "as proposed" has the proposed ones if they differ from that, and the longest pause is a
-// series of its own that goes straight up. For a lease that is never renewed, that is [Advice.LongestTotal] if it is set.
+// ByLength returns what leases of other lengths come to, up to beyond the longest stretch: rows for a chart. The series
+// "stale writes" has today's other settings in proportion, "as proposed" has the proposed ones if they differ from
+// that, and the longest pause is a series of its own that goes straight up. For a lease that is never renewed, that is
+// [Advice.LongestTotal] if it is set.
 func (a *Advice) ByLength() (frame.Frame, error) {
 	type row struct {
 		series string

@@ -149,7 +149,8 @@ func (u *untimed) losses(limit *sectionLimit) []loss {
 		incidents := either(lost[i].sections, session)
 		lost[i].add(session, g.lasts)
 		if incidents > 0 {
-			all = append(all, loss{count: g.count, incidents: incidents, influence: influences[i], total: lost[i].mean()})
+			all = append(all, loss{count: g.count, incidents: incidents, influence: influences[i],
+				total: lost[i].mean()})
 		}
 	}
 	return all

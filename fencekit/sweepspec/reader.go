@@ -111,7 +111,8 @@ func (r *Reader) Gives(name string) bool {
 	return isSet || r.Varies(name)
 }
 
-// GivesRate reports whether an argument says how often a fault comes. size is the parameter for its size, such as pause.
+// GivesRate reports whether an argument says how often a fault comes. size is the parameter for its size, such as
+// pause.
 func (r *Reader) GivesRate(size string) bool {
 	return slices.ContainsFunc(fencekit.RateParameters(size), r.Gives)
 }

@@ -34,7 +34,8 @@ func (a RareAnswer) Text() string {
 // answer returns the answer that consists of some sentences about a row. It skips empty ones.
 func (v harmView) answer(sentences []string, row int) RareAnswer {
 	worst, _ := v.worstHarm(row)
-	sentences = slices.DeleteFunc(append(sentences, v.describeUnreached(), v.askForPace()), func(s string) bool { return s == "" })
+	sentences = append(sentences, v.describeUnreached(), v.askForPace())
+	sentences = slices.DeleteFunc(sentences, func(s string) bool { return s == "" })
 	return RareAnswer{Sentences: sliceutil.Map(sentences, textutil.Capitalize), Row: row,
 		Harms: sliceutil.Distinct(append([]lease.Counter{worst}, v.harms...))}
 }

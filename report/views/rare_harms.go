@@ -62,7 +62,8 @@ func (v harmView) rate(k lease.Counter, row int) fencekit.RareRate {
 }
 
 // isRarerThanYearly reports whether the upper limit of a rate is at most once a year. It is false for what only a
-// recording rules out, however long that is, if the trials lack a cause, and if the user has not said how busy the lock is.
+// recording rules out, however long that is, if the trials lack a cause, and if the user has not said how busy the
+// lock is.
 func isRarerThanYearly(r fencekit.RareRate) bool {
 	return !r.LacksPace && r.PerYear.High <= 1 && !r.IsBeyondRecording() && !r.IsUnreached()
 }

@@ -25,7 +25,8 @@ func (n *network) setResolutions(given time.Duration) {
 	for _, m := range n.machines {
 		m.resolution = given
 		if given == 0 {
-			m.resolution = max(resolutionOf(stamps[m.name], finest, isShifted), written.Resolution, written.Coarser[m.name])
+			ofStamps := resolutionOf(stamps[m.name], finest, isShifted)
+			m.resolution = max(ofStamps, written.Resolution, written.Coarser[m.name])
 		}
 	}
 }

@@ -36,7 +36,9 @@ func (t *Reader) preface() (err error) {
 		}
 		s.skipLine()
 	}
-	for s.more() && s.Exact && s.Preamble && strings.HasPrefix(s.text, "# ") && !strings.HasPrefix(s.text, s.Mark) {
+	skipsComments := s.Exact && s.Preamble
+	isAtComment := func() bool { return strings.HasPrefix(s.text, "# ") && !strings.HasPrefix(s.text, s.Mark) }
+	for s.more() && skipsComments && isAtComment() {
 		s.skipLine()
 	}
 	first, _, _ := strings.Cut(s.text, s.end)
