@@ -386,7 +386,7 @@ func (d *Dist) Draw(s *Stream) time.Duration {
 		return d.mix.choose(s.Uint64()).Draw(s)
 	case empirical:
 		lengths := d.rec.summary.lengths
-		return lengths[s.Uint64n(uint64(len(lengths)))]
+		return d.rec.summary.fitted.draw(lengths[s.Uint64n(uint64(len(lengths)))], s)
 	}
 	panic("dist: Draw: " + d.String() + " is a share; resolve it with Of first")
 }

@@ -14,6 +14,7 @@
 //	mix(0.15:A,0.85:B)          A with probability 0.15, otherwise B; the weights sum to 1
 //	file(pauses.csv)            one of the durations in the file, all equally likely; see ReadRecording
 //	file(pauses.csv,pause_ms)   the same, from a named column
+//	fit(pauses.csv)             like file, with a fitted tail in place of the longest durations; see Dist.Fitted
 //	forward(A)                  forward clock steps of size A; see Parser
 //	file(pauses.csv)*2          any of the forms with brackets, twice as long; / divides
 //

@@ -8,7 +8,8 @@ import (
 )
 
 // Section returns d with only the i-th of n consecutive parts of each recording, and at least one value. The recorded
-// time stays. A recording that is sorted by length has lost its order, and is shuffled first.
+// time stays, and a fitted tail does not. A recording that is sorted by length has lost its order, and is shuffled
+// first.
 //
 // If isCounted is true, the parts also vary in their number of values, and n must be even. A recording that can be
 // replayed is then cut into equal parts of its running time, and each part has its own recorded time. Of any other,

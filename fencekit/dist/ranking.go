@@ -68,6 +68,13 @@ func (r Replay) byLength() *Ranking {
 // Drawn returns the distribution of [Replay.Draw] for a random pause.
 func (r Replay) Drawn() Dist {
 	logged := r.byLength().Values()
+	if r.source.IsFitted() {
+		logged.rec = r.source.summary.unmerged.Get(func() *Source {
+			fitted := *logged.rec
+			fitted.tail = r.source.tail
+			return fitted.summarizeLike(logged.rec)
+		})
+	}
 	if r.probe == nil {
 		return logged
 	}
@@ -85,7 +92,7 @@ func (r Replay) Pick(length time.Duration, s *Stream) int {
 			return int(s.Uint64n(uint64(len(ranking.ranks))))
 		}
 	}
-	return ranking.Pick(length, s)
+	return ranking.Pick(r.source.tail.recordedFor(length, s), s)
 }
 
 // ByTotal ranks each pause by the total length of the pauses that begin within some running time of it. The totals

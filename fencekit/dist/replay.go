@@ -81,12 +81,17 @@ func (r Replay) Instant(i int) time.Duration { return r.source.timed.at[i] }
 // Lengths returns the recorded lengths, which must not be changed.
 func (r Replay) Lengths() []time.Duration { return r.source.Durations }
 
-// Draw returns the length that the i-th pause has this time. It is the recorded one, unless a probe replaces it.
+// Draw returns the length that the i-th pause has this time. It is the recorded one, unless a probe or a fitted
+// tail replaces it.
 func (r Replay) Draw(i int, s *Stream) time.Duration {
 	if r.probe != nil && s.Float64() < r.probeShare {
 		return r.probe.Draw(s)
 	}
-	return r.source.Durations[i]
+	recorded := r.source.Durations[i]
+	if r.source.tail.replaces(recorded) {
+		return r.source.tail.drawRanked(recorded, s)
+	}
+	return recorded
 }
 
 // DrawInstant returns a random instant.

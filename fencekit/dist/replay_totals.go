@@ -13,10 +13,10 @@ type Totals struct {
 	sums  []time.Duration // sums[i] is the total length of the first i pauses
 }
 
-// Totals returns the totals of the replay. It returns nil for a probe, whose lengths are random, and if a total of
-// stretches that last up to limit could overflow.
+// Totals returns the totals of the replay. It returns nil for a probe and for a fitted tail, whose lengths are
+// random, and if a total of stretches that last up to limit could overflow.
 func (r Replay) Totals(limit time.Duration) *Totals {
-	if r.probe != nil {
+	if r.probe != nil || r.source.IsFitted() {
 		return nil
 	}
 	all := r.source.summary.totals.Get(func() *Totals {

@@ -89,6 +89,9 @@ func (s *Source) times(factor float64) *Source {
 		}
 		*list = all
 	}
+	if scaled.IsFitted() {
+		scaled.tail = scaled.tail.times(factor)
+	}
 	if scaled.Merged != nil {
 		scaled.Merged = scaled.Merged.times(factor)
 	}

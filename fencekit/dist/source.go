@@ -29,8 +29,9 @@ type Source struct {
 
 	unscaled *Source // nil unless the durations were multiplied by factor
 	factor   float64
-	timed    *timeline // nil unless the recording can be replayed
-	summary  *summary  // nil until the source is part of a Dist
+	tail     *fittedTail // nil unless it is fitted
+	timed    *timeline   // nil unless the recording can be replayed
+	summary  *summary    // nil until the source is part of a Dist
 }
 
 // A HostPart is the part of a recording that belongs to one host or process.
@@ -88,7 +89,7 @@ func (s *Source) equal(other *Source) bool {
 	if s == other {
 		return true
 	}
-	if (s.timed == nil) != (other.timed == nil) {
+	if (s.timed == nil) != (other.timed == nil) || s.IsFitted() != other.IsFitted() {
 		return false
 	}
 	isSameFile := s.Name == other.Name && s.Column == other.Column && s.Recorded == other.Recorded

@@ -14,7 +14,11 @@ func (d *Dist) DrawStep(s *Stream) time.Duration {
 	case d.kind == mixture:
 		return d.mix.choose(s.Uint64()).DrawStep(s)
 	case d.kind == empirical && d.rec.Steps != nil:
-		return d.rec.Steps[s.Uint64n(uint64(len(d.rec.Steps)))]
+		step := d.rec.Steps[s.Uint64n(uint64(len(d.rec.Steps)))]
+		if step < 0 {
+			return -d.rec.tail.draw(-step, s)
+		}
+		return d.rec.tail.draw(step, s)
 	}
 	return -d.Draw(s)
 }

@@ -80,6 +80,9 @@ func (d Dist) String() string {
 		return "weibull(" + first + "," + numberText(d.y) + ")"
 	case empirical:
 		text := durationtable.FileText(d.rec.Name, d.rec.Column)
+		if d.rec.IsFitted() {
+			text = filename.AsFit(text)
+		}
 		if d.rec.unscaled != nil {
 			text += "*" + numberText(d.rec.factor)
 		}
@@ -207,7 +210,7 @@ func (p *parser) dist() (d Dist) {
 	return p.scale(d)
 }
 
-const known = "uniform, exp, lognormal, pareto, weibull, mix, file"
+const known = "uniform, exp, lognormal, pareto, weibull, mix, file, fit"
 
 // call reads the arguments of a distribution. A wrong argument is noted at its own place; the error returned is about the
 // distribution as a whole.
@@ -229,6 +232,12 @@ func (p *parser) call(name string) (Dist, error) {
 		return p.forward()
 	case "file":
 		return p.file(), nil
+	case "fit":
+		recorded := p.file()
+		if p.err != nil {
+			return Dist{}, nil
+		}
+		return recorded.Fitted()
 	}
 	return Dist{}, unknown(name, "")
 }

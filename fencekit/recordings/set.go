@@ -3,7 +3,6 @@ package recordings
 import (
 	"io"
 	"slices"
-	"strings"
 	"sync"
 
 	"fence/fencekit/dist"
@@ -95,7 +94,7 @@ func (s *Set) read(key sourceKey, open Opener) keptSource {
 // nothing.
 func (s *Set) Parse(v Value) (dist.Dist, error) {
 	parser := ParserFor(v.Parameter, Open)
-	if s == nil || !strings.Contains(v.Text, "file") {
+	if s == nil || expr.Files(v.Text) == nil {
 		return parser.Parse(v.Text)
 	}
 	s.mu.Lock()

@@ -5,12 +5,12 @@ import (
 	"math"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
 	"fence/fencekit/lease"
+	"fence/internal/input/filename"
 	"fence/internal/input/jsonobject"
 	"fence/internal/sliceutil"
 )
@@ -133,13 +133,11 @@ func encodeCell(a fencekit.Parameter, column, cell string) string {
 		return encode(time.Duration(math.Round(ms * 1e6)).String())
 	}
 	p := lease.Default()
-	if isRecording(cell) || a.Set(&p, cell) != nil { // a recording may be gone, or take long to read
+	if filename.IsIn(cell) || a.Set(&p, cell) != nil { // a recording may be gone, or take long to read
 		return encode(cell)
 	}
 	return encodeParameter(a, &p)
 }
-
-func isRecording(distribution string) bool { return strings.Contains(distribution, "file(") }
 
 // CorrectParams returns the members "params" and "varied" for rows that were stored with "params" alone. Files up to
 // version 0.3.0 have the default there for a parameter that the rows vary. ok is false if there is nothing to correct.
@@ -152,7 +150,7 @@ func CorrectParams(params string, rows frame.Frame) (fixed, varied json.RawMessa
 	if !s.replaceFromColumns(rows) {
 		return nil, nil, false
 	}
-	if pauses := s.values["pause"]; len(pauses) > 1 && slices.ContainsFunc(pauses, isRecording) &&
+	if pauses := s.values["pause"]; len(pauses) > 1 && slices.ContainsFunc(pauses, filename.IsIn) &&
 		len(s.values["pause-rate"]) == 1 {
 		s.replace("pause-rate") // each recording may have brought its own, which the file does not show
 	}

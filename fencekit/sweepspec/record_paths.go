@@ -34,9 +34,9 @@ func HideFoldersInRows(f frame.Frame) frame.Frame {
 	for _, c := range sliceutil.Where(evidence.Columns(f), isLabel) {
 		labels = append(labels, distinctTexts(f, c.Name)...)
 	}
-	notes := f.NotesWhere(func(n frame.Note) bool { return isRecording(n.Text) })
+	notes := f.NotesWhere(func(n frame.Note) bool { return filename.IsIn(n.Text) })
 	texts := sliceutil.Map(notes, func(n frame.Note) string { return n.Text })
-	texts = append(texts, sliceutil.Where(labels, isRecording)...)
+	texts = append(texts, sliceutil.Where(labels, filename.IsIn)...)
 	changed := map[string]string{}
 	for _, text := range texts {
 		recorded := filename.RecordedIn(text, texts...)

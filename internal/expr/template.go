@@ -12,7 +12,14 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// parts yields the start and end of each piece of text between brackets, commas and colons. A call of file is one piece.
+// namesFile reports whether the arguments of a distribution are a file and a column.
+func namesFile(distribution string) bool {
+	name := strings.TrimSpace(distribution)
+	return name == "file" || name == "fit"
+}
+
+// parts yields the start and end of each piece of text between brackets, commas and colons. A call of file or fit is
+// one piece.
 func parts(text string) iter.Seq2[int, int] {
 	return func(yield func(int, int) bool) {
 		for start := 0; start < len(text); {
@@ -20,7 +27,7 @@ func parts(text string) iter.Seq2[int, int] {
 			if n := strings.IndexAny(text[start:], "(),:"); n >= 0 {
 				end = start + n
 			}
-			if end < len(text) && text[end] == '(' && strings.TrimSpace(text[start:end]) == "file" {
+			if end < len(text) && text[end] == '(' && namesFile(text[start:end]) {
 				end += fileArgumentsLen(text[end:])
 			}
 			if !yield(start, end) {
@@ -31,7 +38,7 @@ func parts(text string) iter.Seq2[int, int] {
 	}
 }
 
-// Files returns the calls of file in a text.
+// Files returns the calls of file and fit in a text.
 func Files(text string) (calls []string) {
 	for start, end := range parts(text) {
 		if strings.Contains(text[start:end], "(") {

@@ -44,12 +44,12 @@ func HasExtension(text string) bool {
 	return strings.Contains(text, ".") && withExtension.MatchString(text)
 }
 
-// AsDist returns the text of a distribution. The argument is a file's name, or file(...), or what that has inside its
-// brackets.
+// AsDist returns the text of a distribution. The argument is a file's name, or file(...) or fit(...), or what those
+// have inside their brackets.
 func AsDist(argument string) string {
 	switch name, _ := Cut(argument); {
 	case exists(argument):
-	case strings.HasPrefix(argument, "file("):
+	case IsCall(argument):
 		return argument
 	case exists(name):
 		return "file(" + argument + ")"
@@ -97,15 +97,33 @@ func CutQuoted(text string) (value, rest string, ok bool) {
 	return value, text[len(quoted):], err == nil && quoted[0] == '"'
 }
 
-// Replace returns a text with the name in each file(...) replaced.
+// callStart matches the beginning of a distribution that names a file.
+var callStart = lazyregexp.New(`(?:file|\bfit)\(`)
+
+// IsIn reports whether a text has file(...) or fit(...).
+func IsIn(text string) bool {
+	return strings.Contains(text, "file(") || strings.Contains(text, "fit(") && callStart.MatchString(text)
+}
+
+// IsCall reports whether a text begins with file(...) or fit(...).
+func IsCall(text string) bool { return strings.HasPrefix(text, "file(") || IsFit(text) }
+
+// IsFit reports whether a text begins with fit(...).
+func IsFit(text string) bool { return strings.HasPrefix(text, "fit(") }
+
+// AsFit returns fit(...) with the arguments of a call of file.
+func AsFit(call string) string { return "fit" + strings.TrimPrefix(call, "file") }
+
+// Replace returns a text with the name in each file(...) and fit(...) replaced.
 func Replace(text string, replace func(name string) string) string {
 	var b strings.Builder
 	for {
-		before, call, found := strings.Cut(text, "file(")
-		b.WriteString(before)
-		if !found {
-			return b.String()
+		if !IsIn(text) {
+			return b.String() + text
 		}
+		start := callStart.FindStringIndex(text)[1]
+		b.WriteString(text[:start])
+		call := text[start:]
 		name, rest := Cut(strings.TrimLeft(call, " "))
 		text = rest
 		if column, ok := strings.CutPrefix(rest, ","); ok { // its name may contain "file(" too
@@ -114,6 +132,6 @@ func Replace(text string, replace func(name string) string) string {
 		if to := replace(name); to != name {
 			call = Quote(to) + rest
 		}
-		b.WriteString("file(" + strings.TrimSuffix(call, text))
+		b.WriteString(strings.TrimSuffix(call, text))
 	}
 }

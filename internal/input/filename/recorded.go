@@ -25,13 +25,13 @@ func Recorded(path string, others ...string) string {
 	return whole
 }
 
-// inCall matches file( and a name in quotes or without, also inside the strings of JSON and Go.
-var inCall = lazyregexp.New(`file\( *(?:\\*"([^"]*[^"\\])|((?:\([^(),"]*\)|[^,)"])+))`)
+// inCall matches file( or fit( and a name in quotes or without, also inside the strings of JSON and Go.
+var inCall = lazyregexp.New(`(?:file|\bfit)\( *(?:\\*"([^"]*[^"\\])|((?:\([^(),"]*\)|[^,)"])+))`)
 
 // RecordedIn applies [Recorded] to the absolute path in each file(...) of a text, which may be prose or JSON. The paths
 // stay distinct from each other, and from those in the other texts.
 func RecordedIn(text string, others ...string) string {
-	if !strings.Contains(text, "file(") {
+	if !IsIn(text) {
 		return text
 	}
 	var paths []string
