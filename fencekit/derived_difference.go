@@ -82,7 +82,7 @@ func recordedDifference(f frame.Frame, c frame.Column, row int, a limits, b base
 		d := overTrials(own).minus(overTrials(*b.cell), correlation)
 		if cell, ok := own.Minus(*b.cell, d.Low, d.High); ok {
 			low, high := cell.Limits()
-			return limits{a.Estimate - b.Estimate, low, high}, cell.Notes(true)
+			return limits{a.Estimate - b.Estimate, low, high}, cell.Notes(c, true)
 		}
 	}
 	return a.minus(b.limits, math.NaN()), []frame.Note{{Kind: evidence.Recorded}}

@@ -198,7 +198,8 @@ func withRate(f frame.Frame, counter string, to conversion) frame.Frame {
 	if to.suffix == perHour.suffix || to.suffix == perYear.suffix { // the time of a trial comes from these
 		sources = append(sources, "unlocked_applied"+perHour.suffix, "work_destroyed"+perHour.suffix)
 	}
-	for _, c := range evidence.Columns(f.WithoutNotes(func(n frame.Note) bool { return !evidence.IsOfCaveat(n) })) {
+	isLeftOut := func(n frame.Note) bool { return !evidence.IsOfCaveat(n) || recorded.IsPrice(n) }
+	for _, c := range evidence.Columns(f.WithoutNotes(isLeftOut)) {
 		if !slices.Contains(sources, c.Name) {
 			continue
 		}

@@ -10,7 +10,6 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
-	"fence/fencekit/internal/recorded"
 	"fence/fencekit/lease"
 	"fence/internal/sliceutil"
 	"fence/internal/usererr"
@@ -123,7 +122,7 @@ func (p precision) recordingNotes(r row) []frame.Note {
 			continue
 		}
 		if t.isMet(overTrials) || r.cells[t.rate.at].IsLimitedByRecording() {
-			return evidence.CaveatNotes(recorded.TooShort)
+			return evidence.CaveatNotes(r.cells[t.rate.at].TooShort())
 		}
 	}
 	return nil

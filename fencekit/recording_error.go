@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/internal/recorded"
+	"fence/fencekit/interval"
 	"fence/fencekit/lease"
 	"fence/internal/sliceutil"
 	"fence/internal/sweep"
@@ -37,6 +38,9 @@ func (e *Experiment) recordings() []recorded.Use {
 	}
 	return listRecordings(&e.Params)
 }
+
+// hasFit reports whether the trials draw from a fitted tail.
+func (e *Experiment) hasFit() bool { return recorded.HasFit(e.recordings()) }
 
 // inRun returns the experiment as an extra run has it. It keeps the chosen warm-up.
 func (e *Experiment) inRun(run *recorded.Run) *Experiment {
@@ -70,7 +74,7 @@ func (e *Experiment) inRun(run *recorded.Run) *Experiment {
 type extraRuns struct {
 	*recorded.Plan
 	uses      []recorded.Use
-	estimates [][][]float64 // by run, row and rate; nil if the sweep was interrupted
+	estimates [][][]limits // by run, row and rate; nil if the sweep was interrupted
 }
 
 // measureRecordings makes the extra runs for the rows of some combinations, if they or their baselines have recordings.
@@ -95,53 +99,78 @@ func (d *design) measureRecordings(ctx context.Context, members []int, rows []ro
 		rows[i].extra, rows[i].indexInExtra = extra, i
 		rows[i].recordingNotes = notes[d.timelineOf(members[i*len(members)/len(rows)])]
 	}
-	type result struct {
-		estimates [][]float64
-		err       error
-	}
-	var all [][][]float64
-	rates := d.rates()
-	opt := sweep.Options{Workers: workers, Chunk: 1} // a run is too short to share among the workers
-	_, err := sweep.Each(ctx, len(plan.Runs), opt, func() func(int) result {
-		return func(i int) (r result) {
-			r.estimates, r.err = d.estimateInRun(ctx, &plan.Runs[i], members, rows, rates)
-			return r
-		}
-	}, func(_ int, r result) error {
-		all = append(all, r.estimates)
-		return r.err
-	})
+	all, err := d.runPlan(ctx, plan, members, rows, workers)
 	if err == nil {
 		extra.estimates = all
 	}
 	return err
 }
 
+// runPlan returns the estimates of all extra runs.
+func (d *design) runPlan(ctx context.Context, plan *recorded.Plan, members []int, rows []row,
+	workers int) (all [][][]limits, err error) {
+	type result struct {
+		estimates [][]limits
+		err       error
+	}
+	rates := d.rates()
+	short := sliceutil.Count(plan.Runs, func(run recorded.Run) bool { return !run.IsWhole() })
+	opt := sweep.Options{Workers: workers, Chunk: 1} // these runs are too short to share among the workers
+	_, err = sweep.Each(ctx, short, opt, func() func(int) result {
+		return func(i int) (r result) {
+			r.estimates, r.err = d.estimateInRun(ctx, &plan.Runs[i], members, rows, rates, 1)
+			return r
+		}
+	}, func(_ int, r result) error {
+		all = append(all, r.estimates)
+		return r.err
+	})
+	for i := short; i < len(plan.Runs) && err == nil; i++ {
+		var estimates [][]limits
+		estimates, err = d.estimateInRun(ctx, &plan.Runs[i], members, rows, rates, workers)
+		all = append(all, estimates)
+	}
+	return all, err
+}
+
 // estimateInRun returns each rate of each row in one extra run.
-func (d design) estimateInRun(ctx context.Context, run *recorded.Run, members []int, whole []row,
-	rates []*rate) ([][]float64, error) {
-	d.precision, d.isPaired, d.extra = nil, false, run
-	rows, _, err := newRunner(&d, members).run(ctx, sweep.Options{Workers: 1})
+func (d design) estimateInRun(ctx context.Context, run *recorded.Run, members []int, whole []row, rates []*rate,
+	workers int) ([][]limits, error) {
+	d.precision = nil
+	d.isPaired = false
+	d.extra = run
+	rows, _, err := newRunner(&d, members).run(ctx, sweep.Options{Workers: workers})
 	if err != nil {
 		return nil, err
 	}
-	estimates, known := make([][]float64, len(rows)), map[*lease.Tally][]float64{}
+	estimates := make([][]limits, len(rows))
+	known := map[*lease.Tally][]limits{}
 	for i := range rows {
 		r := &rows[i]
 		r.horizon = whole[i].horizon
+		if run.IsWhole() {
+			r.horizonError = whole[i].horizonError
+		}
 		if known[r.sums] == nil {
-			known[r.sums] = sliceutil.Map(rates, func(q *rate) float64 {
-				x := q.value(r)
-				// Weighted trials have no limit of their own for what no recorded value causes.
-				if x == 0 && run.IsHarmful && r.weighted != nil && q.isRate() {
-					return q.of(r).High
-				}
-				return x
-			})
+			known[r.sums] = sliceutil.Map(rates, func(q *rate) limits { return q.inRun(r, run) })
 		}
 		estimates[i] = known[r.sums]
 	}
 	return estimates, nil
+}
+
+// inRun returns a rate in a row of an extra run. Only a whole run has limits.
+func (q *rate) inRun(r *row, run *recorded.Run) limits {
+	x := q.value(r)
+	if run.IsWhole() {
+		v := q.of(r)
+		return limits{x, v.Low, v.High}
+	}
+	// Weighted trials have no limit of their own for what no recorded value causes.
+	if x == 0 && run.IsHarmful && r.weighted != nil && q.isRate() {
+		x = q.of(r).High
+	}
+	return limits{Estimate: x}
 }
 
 func (q *rate) isRate() bool { return q.kind == frame.RoleRate || q.kind == frame.RoleShare }
@@ -189,8 +218,8 @@ func (r *row) recordedCell(q *rate, v limits) recorded.Cell {
 	if q.kind == frame.RoleShare {
 		c.Most = 100
 	}
-	return r.extra.Measure(c, int(r.sums.Trials), func(run int) float64 {
-		return r.extra.estimates[run][r.indexInExtra][q.at]
+	return r.extra.Measure(c, int(r.sums.Trials), func(run int) interval.Interval {
+		return r.extra.estimates[run][r.indexInExtra][q.at].interval()
 	})
 }
 
@@ -215,7 +244,7 @@ func withRecordedCells(f frame.Frame, rows []row, rates []*rate) frame.Frame {
 				if !evidence.HasShortRecording(f, k.String()+"_per_trial", i) {
 					return nil
 				}
-				return evidence.CaveatNotes(recorded.TooShort)
+				return evidence.CaveatNotes(rows[i].cells[byName[k.String()+"_per_trial"].at].TooShort())
 			}, k.String())
 		}
 	}

@@ -57,7 +57,7 @@ func (t Table) poolRecorded(c frame.Column, p parts, rows []int) (result []float
 	if sums.Kind == evidence.Hits {
 		sums.Value = result[2]
 	}
-	if notes = all.Notes(true); hasSums {
+	if notes = all.Notes(c, true); hasSums {
 		notes = append(notes, sums)
 	}
 	return result, notes

@@ -20,7 +20,10 @@ const (
 	FewRivals    = "too few fast rivals"
 )
 
-// AssumedTails qualifies every result of rare sampling.
+// AssumedFit qualifies every result that rests on a fitted tail.
+const AssumedFit = "the fit assumes that there is no other cause, too rare to show in the recording"
+
+// AssumedTails qualifies every other result of rare sampling.
 const AssumedTails = "the rates hold only if the assumed distributions are accurate far into their tails"
 
 // IsUnreached reports whether a basis is [FewFailovers], [FewSteps] or [FewRivals].

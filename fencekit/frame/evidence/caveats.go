@@ -59,6 +59,16 @@ func CaveatNotes(caveats ...Caveat) (notes []frame.Note) {
 	return notes
 }
 
+// RemedyOf returns the remedy of the first caveat of a kind among the notes of a cell, or "".
+func RemedyOf(notes []frame.Note, kind string) string {
+	for _, fact := range OfKind(notes, kind) {
+		if remedies := OfKind(notes, remedyFor+fact.Text); remedies != nil {
+			return remedies[0].Text
+		}
+	}
+	return ""
+}
+
 // AssumptionNotes returns the notes for what a model assumes. The first line of a text goes into captions, and the rest
 // only onto screens. Either may be empty.
 func AssumptionNotes(texts ...string) (notes []frame.Note) {

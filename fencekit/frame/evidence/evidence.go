@@ -47,7 +47,7 @@ const (
 	Knobs       = "knobs"        // Text is a JSON object with the knobs that differ between rows, but have no column
 	Trials      = "trials"       // the row rests on Value repetitions; Text is "trial" or "run"
 	Seeds       = "seeds"        // they have Value consecutive seeds, of which Text is the first
-	Tails       = "tails"        // the row comes from rare sampling, and Text says what that assumes
+	Tails       = "tails"        // the row comes from rare sampling, and Text, if any, says what that assumes
 	Interrupted = "interrupted"  // the sweep was interrupted; Value is 1 if it did not begin some rows
 	Imprecise   = "imprecise"    // the row did not reach the precision that was asked for
 	Violated    = "violated"     // Value percent of the runs broke a promised rule; 0 in the row of one run
@@ -88,6 +88,7 @@ const (
 	High       = "high"        // the true value may be as high as Value. Without frame.NoteBounds, it is unbounded
 
 	ShortRecording = "short recording" // Text is the caveat of an interval that is wide because of a recording
+	Fitted         = "fitted"          // Text is the caveat of a fitted tail; Value is by what factor it lowers a limit
 
 	// These are in the column aborted of a plain sweep with a baseline, for differences that are computed on request.
 

@@ -1,11 +1,13 @@
 package recorded
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"sync"
 
 	"fence/fencekit/interval"
+	"fence/internal/sliceutil"
 )
 
 const level = 0.95
@@ -20,50 +22,95 @@ type Cell struct {
 	noise    float64   // the variance of a section over seeds, as a multiple of the estimate's
 	sections []float64 // their estimates; NaN if a section has none
 	effects  []float64 // for each probe, how much one more value or burst would change the estimate
+	fit      *fitRuns  // nil unless a recording is fitted
+
+	// One of these tells [Cell.TooShort] which recording to name.
+	plan   *Plan
+	remedy string
 }
 
-// Measure completes a cell that rests on some trials, given its estimate in each run of the plan.
-func (p *Plan) Measure(c Cell, trials int, estimate func(run int) float64) Cell {
+// Measure completes a cell that rests on some trials, given its estimate in each run of the plan. The estimate of a
+// run that [Run.IsWhole] needs its limits over trials too.
+func (p *Plan) Measure(c Cell, trials int, estimate func(run int) interval.Interval) Cell {
+	c.plan = p
 	c.noise = float64(trials) / float64(p.Runs[0].Trials)
-	all := make([]float64, len(p.Runs))
-	for i := range all {
-		all[i] = estimate(i)
-		if i >= p.sections {
-			all[i] = (all[i] - c.Value) / p.Runs[i].bursts
+	if i := slices.IndexFunc(p.Runs, func(r Run) bool { return r.kind == unfittedRun }); i >= 0 {
+		c.fit = &fitRuns{unfitted: estimate(i)}
+	}
+	c.sections = make([]float64, 0, p.sections)
+	for i := range p.Runs {
+		run := &p.Runs[i]
+		v := estimate(i)
+		switch run.kind {
+		case sectionRun:
+			c.sections = append(c.sections, v.Estimate)
+		case probeRun:
+			c.effects = append(c.effects, (v.Estimate-c.Value)/run.bursts)
+		case unfittedProbeRun:
+			c.fit.unseen = append(c.fit.unseen, (v.Estimate-c.fit.unfitted.Estimate)/run.bursts)
+		case heavyRun:
+			c.fit.heavy = append(c.fit.heavy, v)
 		}
 	}
-	c.sections, c.effects = all[:p.sections], all[p.sections:]
+	if c.fit != nil {
+		c.tightenRoughLimit()
+	}
 	return c
 }
 
 // Limits returns the limits that include the error of the recordings. As in the limits of Fay and Feuer, each side
 // allows for one more value of the largest effect. If no recorded value has an effect, that is the rule of three.
 func (c Cell) Limits() (low, high float64) {
-	z, x := interval.Normal(level), c.Value
-	ofTrials := max(0, float64((x-c.Low)*(c.High-x))) // z² times the variance over seeds
-	variance := c.variance(ofTrials / float64(z*z))
-	var up, down float64
-	for _, effect := range c.effects {
-		if !math.IsNaN(effect) {
-			up, down = max(up, effect), max(down, -effect)
-		}
-	}
-	if variance+up+down == 0 || math.IsNaN(x+c.Low+c.High) {
+	x := c.Value
+	if math.IsNaN(x + c.Low + c.High) {
 		return c.Low, c.High
 	}
+	low, high = c.Low, c.High
+	variance := c.variance(c.varianceOverTrials())
+	up, down := largestEffects(c.effects)
 	distance := func(squared, effect float64) float64 {
-		own := effect + float64(z*math.Sqrt(variance+float64(effect*effect)))
+		own := effect + float64(interval.Normal(level)*math.Sqrt(variance+float64(effect*effect)))
 		return math.Sqrt(squared + float64(own*own))
 	}
-	low = x - distance(float64((x-c.Low)*(x-c.Low)), down)
-	high = x + distance(float64((c.High-x)*(c.High-x)), up)
-	if c.Least == 0 && x > 0 {
-		// The cube root of a rate is nearly normal, even if it rests on one value (Wilson and Hilferty).
-		root := max(0, 1-distance(ofTrials, down)/(3*x))
-		low = min(c.Low, x*root*root*root)
+	if variance+up+down > 0 {
+		low = x - distance(float64((x-c.Low)*(x-c.Low)), down)
+		high = x + distance(float64((c.High-x)*(c.High-x)), up)
+		if c.Least == 0 && x > 0 {
+			// The cube root of a rate is nearly normal, even if it rests on one value (Wilson and Hilferty).
+			root := max(0, 1-distance(c.squaredMargin(), down)/(3*x))
+			low = min(c.Low, x*root*root*root)
+		}
+	}
+	if c.fit != nil {
+		low, high = c.allowForFit(low, high)
 	}
 	return max(low, min(c.Least, c.Low)), min(high, max(c.Most, c.High))
 }
+
+// squaredMargin returns the square of the typical distance from the estimate to its limits over trials.
+func (c Cell) squaredMargin() float64 { return max(0, float64((c.Value-c.Low)*(c.High-c.Value))) }
+
+func (c Cell) varianceOverTrials() float64 {
+	z := interval.Normal(level)
+	return c.squaredMargin() / float64(z*z)
+}
+
+// largestEffects returns the sizes of the largest effects upwards and downwards.
+func largestEffects(effects []float64) (up, down float64) {
+	for _, effect := range effects {
+		if !math.IsNaN(effect) {
+			up = max(up, effect)
+			down = max(down, -effect)
+		}
+	}
+	return up, down
+}
+
+// ofProbe returns how far an effect alone moves a limit.
+func ofProbe(effect float64) float64 { return float64((1 + interval.Normal(level)) * effect) }
+
+// length returns the distance that two independent errors move a limit together.
+func length(a, b float64) float64 { return math.Sqrt(float64(a*a) + float64(b*b)) }
 
 // variance returns the variance of the estimate over recordings, given that over seeds. Student's factor also applies
 // to the noise of the sections, since that blurs the result too.
@@ -106,24 +153,29 @@ func (c Cell) IsLimitedByRecording() bool {
 
 // Multiply returns the cell in another unit.
 func (c Cell) Multiply(factor float64) Cell {
-	c.sections, c.effects = slices.Clone(c.sections), slices.Clone(c.effects)
 	for _, x := range []*float64{&c.Value, &c.Low, &c.High, &c.Least, &c.Most} {
 		*x *= factor
 	}
-	c.scale(factor)
+	c.sections = multiplied(c.sections, factor)
+	c.effects = multiplied(c.effects, factor)
+	c.fit = c.fit.times(factor)
 	return c
 }
 
-func (c *Cell) scale(factor float64) {
-	for _, list := range [][]float64{c.sections, c.effects} {
-		for i := range list {
-			list[i] *= factor
-		}
+func multiplied(values []float64, factor float64) []float64 {
+	return sliceutil.Map(values, func(x float64) float64 { return x * factor })
+}
+
+func subtracted(a, b []float64) (differences []float64) {
+	for i, x := range a {
+		differences = append(differences, x-b[i])
 	}
+	return differences
 }
 
 func (c Cell) hasRunsOf(other Cell) bool {
-	return len(c.sections) == len(other.sections) && len(c.effects) == len(other.effects)
+	return len(c.sections) == len(other.sections) && len(c.effects) == len(other.effects) &&
+		c.fit.hasRunsOf(other.fit)
 }
 
 // Minus returns the cell of the difference to a baseline, given the limits of that difference over trials. It returns
@@ -133,13 +185,10 @@ func (c Cell) Minus(baseline Cell, low, high float64) (Cell, bool) {
 		return c, false
 	}
 	d := Cell{Value: c.Value - baseline.Value, Low: low, High: high, Least: math.Inf(-1), Most: math.Inf(1),
-		noise: min(c.noise, baseline.noise)}
-	for i, x := range c.sections {
-		d.sections = append(d.sections, x-baseline.sections[i])
-	}
-	for i, x := range c.effects {
-		d.effects = append(d.effects, x-baseline.effects[i])
-	}
+		noise: min(c.noise, baseline.noise), remedy: cmp.Or(c.remedy, baseline.remedy)}
+	d.sections = subtracted(c.sections, baseline.sections)
+	d.effects = subtracted(c.effects, baseline.effects)
+	d.fit = c.fit.minus(baseline.fit, d)
 	return d, true
 }
 
@@ -155,17 +204,10 @@ func Pool(parts []Cell, weights []float64) (Cell, bool) {
 	if slices.ContainsFunc(parts, func(c Cell) bool { return !c.hasRunsOf(all) }) {
 		return all, false
 	}
-	mean := func(of func(c *Cell) float64) float64 {
-		var sum, total float64
-		for i := range parts {
-			if x := of(&parts[i]); !math.IsNaN(x) {
-				sum += float64(weights[i] * x)
-				total += weights[i]
-			}
-		}
-		return sum / total
-	}
-	all.Value, all.noise = mean(func(c *Cell) float64 { return c.Value }), mean(func(c *Cell) float64 { return c.noise })
+	mean := func(of func(c *Cell) float64) float64 { return meanOf(parts, weights, of) }
+	all.Value = mean(func(c *Cell) float64 { return c.Value })
+	all.noise = mean(func(c *Cell) float64 { return c.noise })
+	all.fit = poolFits(parts, weights)
 	all.sections, all.effects = nil, nil
 	for i := range parts[0].sections {
 		all.sections = append(all.sections, mean(func(c *Cell) float64 { return c.sections[i] }))
@@ -174,4 +216,16 @@ func Pool(parts []Cell, weights []float64) (Cell, bool) {
 		all.effects = append(all.effects, mean(func(c *Cell) float64 { return c.effects[i] }))
 	}
 	return all, true
+}
+
+// meanOf returns the weighted mean of a number of each part that has it.
+func meanOf(parts []Cell, weights []float64, of func(*Cell) float64) float64 {
+	var sum, total float64
+	for i := range parts {
+		if x := of(&parts[i]); !math.IsNaN(x) {
+			sum += float64(weights[i] * x)
+			total += weights[i]
+		}
+	}
+	return sum / total
 }

@@ -14,6 +14,11 @@
 // from the estimate, where d is its distance over trials, and z is 1.96. Without recorded events this is about 3e, the
 // rule of three. The lower limit of a rate is taken on the scale of its cube root.
 //
+// A fitted tail rules out the values that probes add. Instead, all trials are repeated with the heaviest plausible tail
+// of each fitted recording, and once with the recordings alone, which the sections use too. The interval reaches the
+// upper limit of the former, and the lower limit of the latter. The probes of a fitted recording only show what the
+// upper limit would be without the fit.
+//
 // A difference has its own sections and probes, so it stays paired. Pooled parts average theirs.
 package recorded
 
@@ -45,30 +50,61 @@ type Use struct {
 	Lease, Harmful time.Duration
 }
 
-func (u Use) key() string { return keyOf(u.Recording) }
+// A key identifies a recording, and whether it is fitted.
+type key struct {
+	name, column string
+	isFitted     bool
+}
 
-func keyOf(r dist.Recording) string { return r.Name + "," + r.Column }
+func keyOf(s dist.Source) key { return key{s.Name, s.Column, s.IsFitted()} }
+
+func (u Use) key() key { return keyOf(u.Source) }
+
+type runKind int
+
+const (
+	sectionRun runKind = iota
+	probeRun
+	unfittedProbeRun // the probe of a fitted recording, without any fitted tail
+	unfittedRun
+	heavyRun
+)
 
 // A Run is one of the extra runs.
 type Run struct {
 	First, Trials int // it repeats these trials of the sweep, counted from 0
 
-	section, sections int     // sections is 0 for a probe
-	probed            string  // the key of the recording that a probe changes
-	count             float64 // of the values that it replaces
-	bursts            float64 // the same in bursts
-	lengths           dist.Dist
+	kind              runKind
+	section, sections int
+	// A probe or a heavy run changes one recording, or it would cancel in the difference of two.
+	changed   key
+	recording int // the index of that one in the plan
+
+	count   float64 // of the values that a probe replaces
+	bursts  float64 // the same in bursts
+	lengths dist.Dist
+	reach   time.Duration // see [dist.Dist.Heaviest]
 	// IsHarmful is true for the probe with the longest values.
 	IsHarmful bool
 }
 
+// IsWhole reports whether the run repeats all trials. [Plan.Measure] uses the limits of such a run too.
+func (r *Run) IsWhole() bool { return r.kind == unfittedRun || r.kind == heavyRun }
+
 // Change returns a distribution as the run draws from it.
 func (r *Run) Change(d dist.Dist) dist.Dist {
-	if r.sections > 0 {
+	if r.kind == sectionRun {
 		return d.Section(r.section, r.sections, false)
 	}
-	if !slices.ContainsFunc(d.Recordings(), func(one dist.Recording) bool { return keyOf(one) == r.probed }) {
+	isChanged := slices.ContainsFunc(d.Sources(), func(s dist.Source) bool { return keyOf(s) == r.changed })
+	if r.kind == unfittedRun || r.kind == unfittedProbeRun {
+		d = d.Unfitted()
+	}
+	switch {
+	case !isChanged:
 		return d
+	case r.kind == heavyRun:
+		return d.Heaviest(r.reach)
 	}
 	return d.Substituted(r.count, r.lengths)
 }
@@ -76,7 +112,7 @@ func (r *Run) Change(d dist.Dist) dist.Dist {
 // ChangeRated is like [Run.Change] for a recording that also gives the rate of its faults, and returns that rate too.
 // The rate has an error of its own, so the sections vary in their number of values.
 func (r *Run) ChangeRated(d dist.Dist) (dist.Dist, float64) {
-	if r.sections == 0 {
+	if r.kind != sectionRun {
 		return r.Change(d), d.Rate()
 	}
 	d = d.Section(r.section, r.sections, true)
@@ -89,8 +125,9 @@ func (r *Run) ChangeRated(d dist.Dist) (dist.Dist, float64) {
 // A Plan lists the extra runs of some rows. Rows that are compared must share one, so that their differences stay
 // paired.
 type Plan struct {
-	Runs     []Run // the sections come first
-	sections int
+	Runs       []Run // the sections come first, and the whole runs last
+	sections   int
+	recordings []Use // each once
 }
 
 // NewPlan returns the plan for rows that use some recordings and have run some trials. A section has at least
@@ -105,24 +142,42 @@ func NewPlan(uses []Use, trials, leastSection, leastProbe int) *Plan {
 	for i := range p.sections {
 		p.Runs = append(p.Runs, Run{First: i * each, Trials: each, section: i, sections: p.sections})
 	}
-	// A probe changes one recording, or it would cancel in the difference of two.
-	for _, key := range sliceutil.Distinct(sliceutil.Map(uses, Use.key)) {
-		probe := Run{Trials: max(trials/probeDivisor, leastProbe), probed: key, count: math.Inf(1)}
-		var lease, harmful time.Duration
-		burst := 1.0
-		for _, u := range uses {
-			if u.key() == key && u.Share > 0 {
-				probe.count = min(probe.count, float64(len(u.Durations))*min(u.Share, 0.5))
-				lease, harmful = max(lease, u.Lease), max(harmful, u.Harmful, u.Longest())
-				burst = max(burst, u.BurstSize(u.Lease/4))
-			}
+	var whole []Run
+	for i, changed := range sliceutil.Distinct(sliceutil.Map(uses, Use.key)) {
+		same := sliceutil.Where(uses, func(u Use) bool { return u.key() == changed })
+		p.recordings = append(p.recordings, same[0])
+		probe := Run{Trials: max(trials/probeDivisor, leastProbe), kind: probeRun, changed: changed, recording: i}
+		if changed.isFitted {
+			probe.kind = unfittedProbeRun
+			reach := sliceutil.MaxOf(same, func(u Use) time.Duration { return u.Harmful })
+			whole = append(whole, Run{Trials: trials, kind: heavyRun, changed: changed, recording: i, reach: reach})
 		}
-		if harmful > 0 {
-			probe.bursts = probe.count / burst
-			p.addProbes(probe, lease, harmful)
-		}
+		p.addProbesOf(probe, same)
+	}
+	if whole != nil {
+		p.Runs = append(p.Runs, Run{Trials: trials, kind: unfittedRun})
+		p.Runs = append(p.Runs, whole...)
 	}
 	return p
+}
+
+// addProbesOf adds the probes of one recording, given all its uses.
+func (p *Plan) addProbesOf(probe Run, uses []Use) {
+	var lease, harmful time.Duration
+	burst := 1.0
+	probe.count = math.Inf(1)
+	for _, u := range uses {
+		if u.Share > 0 {
+			probe.count = min(probe.count, float64(len(u.Durations))*min(u.Share, 0.5))
+			lease = max(lease, u.Lease)
+			harmful = max(harmful, u.Harmful, u.Longest())
+			burst = max(burst, u.BurstSize(u.Lease/4))
+		}
+	}
+	if harmful > 0 {
+		probe.bursts = probe.count / burst
+		p.addProbes(probe, lease, harmful)
+	}
 }
 
 // addProbes adds a probe for each of some lengths. The longest does the most damage, but two margins may differ only in
@@ -141,7 +196,11 @@ func (p *Plan) addProbes(probe Run, lease, harmful time.Duration) {
 func Describe(uses []Use) string {
 	var samples []string
 	for _, u := range uses {
-		samples = append(samples, frame.Counted(len(u.Durations), "recorded "+u.Noun))
+		sample := frame.Counted(len(u.Durations), "recorded "+u.Noun)
+		if u.IsFitted() {
+			sample += " with a fitted tail"
+		}
+		samples = append(samples, sample)
 	}
 	if samples == nil {
 		return ""
@@ -154,7 +213,15 @@ func Notes(uses []Use) (notes []frame.Note) {
 	for _, u := range uses {
 		notes = append(notes, frame.Note{Kind: evidence.Summary, Text: Describe([]Use{u})})
 	}
+	if HasFit(uses) {
+		notes = append(notes, evidence.CaveatNotes(assumption)...)
+	}
 	return notes
+}
+
+// HasFit reports whether one of some recordings has a fitted tail.
+func HasFit(uses []Use) bool {
+	return slices.ContainsFunc(uses, func(u Use) bool { return u.IsFitted() })
 }
 
 // TrialNotes returns the notes for a table that has a row for each trial, and so no intervals of its own.

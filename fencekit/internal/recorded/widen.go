@@ -5,6 +5,7 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
+	"fence/fencekit/interval"
 )
 
 // Widen sets the limits of each estimate for which cellOf returns a cell, and stores that cell in a note.
@@ -21,7 +22,7 @@ func Widen(f frame.Frame, cellOf func(c frame.Column, row int) (Cell, bool)) fra
 		for row := range notes {
 			if cell, ok := cellOf(c, row); ok {
 				lows[row], highs[row] = cell.Limits()
-				notes[row], isChanged = cell.Notes(room >= f.Rows()), true
+				notes[row], isChanged = cell.Notes(c, room >= f.Rows()), true
 			}
 		}
 		if isChanged {
@@ -58,11 +59,14 @@ func (p *Plan) WidenTable(f frame.Frame, trials int, tableOf func(*Run) (frame.F
 		} else if c.Meta.Unit == "%" {
 			cell.Most = 100
 		}
-		return p.Measure(cell, trials, func(run int) float64 {
-			if column := estimates[run][c.Name]; row < len(column) {
-				return column[row]
+		return p.Measure(cell, trials, func(run int) interval.Interval {
+			at := func(name string) float64 {
+				if column := estimates[run][name]; row < len(column) {
+					return column[row]
+				}
+				return math.NaN()
 			}
-			return math.NaN()
+			return interval.Interval{Estimate: at(c.Name), Low: at(low), High: at(high)}
 		}), true
 	}), nil
 }
