@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/internal/recorded"
+	"fence/fencekit/lease"
 	"fence/internal/input/duration"
 )
 
@@ -16,6 +17,12 @@ import (
 type conversion struct {
 	suffix, meaning string
 	rate            func(f frame.Frame, counter string) [][]float64
+}
+
+// meta documents the converted rate of a counter.
+func (to conversion) meta(counter string) frame.Meta {
+	return frame.Meta{Unit: findUnit(counter) + strings.ReplaceAll(to.suffix, "_", " "), Meaning: counter + to.meaning,
+		Method: "converted from another rate in the table"}
 }
 
 var conversions = []conversion{
@@ -124,20 +131,30 @@ func scaleRate(rate [][]float64, factor float64) [][]float64 {
 }
 
 // convertLikeLateWrites converts a counter's rate per trial to a unit in which the table has the rate of late writes.
-// The factor follows from the two rates of late writes, or from their upper limits if they are 0.
 func convertLikeLateWrites(f frame.Frame, counter, suffix string) [][]float64 {
+	trials := readTrialsPer(f, suffix)
+	if trials == nil {
+		return nil
+	}
+	rate := convertPerTrial(f, counter, trials)
+	widenLikeLateWrites(rate, f, suffix)
+	return rate
+}
+
+// readTrialsPer returns a function that gives the number of a row's trials in a unit, or nil if the table lacks the
+// rate of late writes in that unit. The number follows from the two rates of late writes, or from their upper limits if
+// they are 0.
+func readTrialsPer(f frame.Frame, suffix string) func(row int) float64 {
 	converted, perTrial := readRate(f, "unlocked_applied"+suffix), readRate(f, "unlocked_applied_per_trial")
 	if converted == nil || perTrial == nil {
 		return nil
 	}
-	rate := convertPerTrial(f, counter, func(row int) float64 {
+	return func(row int) float64 {
 		if perTrial[0][row] > 0 {
 			return converted[0][row] / perTrial[0][row]
 		}
 		return converted[2][row] / perTrial[2][row]
-	})
-	widenLikeLateWrites(rate, f, suffix)
-	return rate
+	}
 }
 
 // widenLikeLateWrites adds the error of a conversion to the limits of a rate. The writes per hour are estimated, and a
@@ -180,22 +197,26 @@ func convertPerTrial(f frame.Frame, counter string, trials func(row int) float64
 
 // withRate adds the columns of a counter's rate, unless the table lacks their sources.
 func withRate(f frame.Frame, counter string, to conversion) frame.Frame {
+	isInTime := to.suffix == perHour.suffix || to.suffix == perYear.suffix
+	if counter == lease.Aborted.String() && isInTime && !HasRareRates(f) {
+		return withAbortsInTime(f, to)
+	}
 	rate := to.rate(f, counter)
 	if _, err := ParseCounter(counter); err != nil || rate == nil {
 		return f
 	}
 	name := counter + to.suffix
 	meanings := []string{counter + to.meaning, "lower limit of " + name, "upper limit of " + name}
-	unit := findUnit(counter) + strings.ReplaceAll(to.suffix, "_", " ")
+	meta := to.meta(counter)
 	for i, end := range []string{"", "_low", "_high"} {
-		meta := frame.Meta{Unit: unit, Meaning: meanings[i], Method: "converted from another rate in the table"}
+		meta.Meaning = meanings[i]
 		role := frame.Role{Kind: frame.RoleRate, Level: Level, Limit: i > 0}
 		f = frame.Must(f.With(frame.Floats(name+end, rate[i]).WithMeta(meta).WithRole(role)))
 	}
 	perTrial, err := f.Column(counter + "_per_trial")
 	isExact := func(row int) bool { return err == nil && evidence.IsExact(perTrial, row) }
 	sources := []string{counter + "_per_trial"}
-	if to.suffix == perHour.suffix || to.suffix == perYear.suffix { // the time of a trial comes from these
+	if isInTime { // the time of a trial comes from these
 		sources = append(sources, "unlocked_applied"+perHour.suffix, "work_destroyed"+perHour.suffix)
 	}
 	isLeftOut := func(n frame.Note) bool { return !evidence.IsOfCaveat(n) || recorded.IsPrice(n) }

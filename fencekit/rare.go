@@ -22,8 +22,8 @@ const (
 	// about 1e-4. The rates are only as good as the tails of the distributions.
 	//
 	// Results have rates but no totals. Each counter of damage also gets the columns _per_write, _per_year, _effective,
-	// _basis and _seed; see [Columns]. A rate with fewer than 30 effective hits has limits but no estimate. The holds
-	// are always finished, as with [lease.EndFinish].
+	// _basis and _seed, and aborts get aborted_per_year; see [Columns]. A rate with fewer than 30 effective hits has
+	// limits but no estimate. The holds are always finished, as with [lease.EndFinish].
 	//
 	// If Experiment.Trials is 0, the trials run in batches until unlocked_applied, work_destroyed, lost_updates and
 	// same_token each have 100 effective hits in every row, which is about ±20 %. They run at least 10,240 trials and

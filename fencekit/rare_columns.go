@@ -106,6 +106,7 @@ func weightedRates(metrics []string, baseline string) []*rate {
 		},
 		raw:  func(r *row) float64 { return 100 * r.weighted.rawPerWrite(lease.Refused) },
 		hits: func(r *weightedRow) int { return r.events[lease.Refused].hits }})
+	list = append(list, weightedAbortsPerYear())
 	for k, name := range metrics {
 		deviations := func(r *weightedRow) int { return r.metrics[k].all.deviations.hits() }
 		mean := func(w *weightedRow) float64 { return w.metrics[k].all.rawMean(w.usual[k]) }
@@ -127,6 +128,17 @@ func weightedRates(metrics []string, baseline string) []*rate {
 		q.at = i
 	}
 	return list
+}
+
+const abortsPerYear = "aborted_per_year"
+
+// weightedAbortsPerYear returns the yearly rate of aborts. Like their share, it is precise if nearly all writes abort.
+func weightedAbortsPerYear() *rate {
+	q := perYear.rate(lease.Aborted)
+	q.of = func(r *row) interval.Interval {
+		return r.perTime(r.weighted.abortShare().times(perYear.writes(r)).interval())
+	}
+	return q
 }
 
 // rawDifference returns the function that subtracts the baseline's value from a row's.

@@ -66,6 +66,9 @@ func figuresOf(rare bool) (all []string) {
 			if !rare && share == "abort_pct" {
 				all = append(all, "aborted_diff"+limit, "aborted_ratio"+limit)
 			}
+			if share == "abort_pct" {
+				all = append(all, "aborted_per_hour"+limit, "aborted_per_year"+limit)
+			}
 		}
 		if counter, limit, ok := strings.Cut(name, "_per_trial"); ok {
 			for _, unit := range []string{"_per_write", "_per_million", "_per_hour", "_per_year", "_ratio",
