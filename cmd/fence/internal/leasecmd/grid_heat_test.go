@@ -119,7 +119,7 @@ func TestAHeatMapThatCannotBe(t *testing.T) {
 		{"grid --vary lease=2s,3s --vary gap=0s,1s --heat abort_pc", cli.ExitBadInput,
 			`heat = "abort_pc": unknown result column; did you mean "abort_pct"? the result columns are ` +
 				`abort_pct, unlocked_applied, work_destroyed, refused, ` +
-				"both_held_ms and 410 more. Run \"fence columns\" to list them all\n"},
+				"both_held_ms and 416 more. Run \"fence columns\" to list them all\n"},
 		{"grid --vary lease=2s,3s --vary gap=0s,1s --heat posture", cli.ExitBadInput,
 			`heat = "posture": this column labels the rows and is not a result; the result columns are abort_pct, `},
 		{"grid --vary lease=2s,3s --vary gap=0s,1s --heat lease_ms -o x.txt", cli.ExitBadInput,
