@@ -20,13 +20,14 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"fence/internal/input/infile"
 	"fence/internal/lazyregexp"
 )
 
-// Env is the variable that names another folder for the cache, or with the value off turns it off.
+// Env is the environment variable that names another folder for the cache, or turns it off.
 const Env = "FENCE_CACHE"
 
 // limit is the size of the cache in bytes. A file counts as a block at least, which bounds their number too.
@@ -87,13 +88,26 @@ func (e *Entry) Files() (files []File) {
 	return files
 }
 
+// folder returns the folder of the cache, or "" if there is no cache. The usual words for on and off name no folder.
+func folder() string {
+	value := os.Getenv(Env)
+	switch strings.ToLower(strings.TrimSpace(value)) {
+	case "off", "0", "false", "no", "none", "disable", "disabled":
+		return ""
+	case "", "on", "1", "true", "yes", "enable", "enabled":
+		cache, err := os.UserCacheDir()
+		if err != nil {
+			return ""
+		}
+		return filepath.Join(cache, "fence", "sweeps")
+	}
+	return value
+}
+
 // path returns the entry's file, or "" if it has none.
 func (e *Entry) path() string {
-	dir := os.Getenv(Env)
-	if cache, err := os.UserCacheDir(); dir == "" && err == nil {
-		dir = filepath.Join(cache, "fence", "sweeps")
-	}
-	if dir == "" || dir == "off" || e.unsure || engine() == "" {
+	dir := folder()
+	if dir == "" || e.unsure || engine() == "" {
 		return ""
 	}
 	h := sha256.New()

@@ -135,16 +135,19 @@ func TestWhereTheCacheIs(t *testing.T) {
 	for _, name := range []string{"XDG_CACHE_HOME", "HOME", "LocalAppData"} {
 		t.Setenv(name, home)
 	}
-	for _, place := range []string{"off", filepath.Join(os.DevNull, "below")} {
+	for _, place := range []string{"off", "OFF", "0", "false", "No", filepath.Join(os.DevNull, "below")} {
 		t.Setenv(Env, place)
 		For("a").Store(nil)
 		if made, _ := os.ReadDir(home); has(For("a")) || len(made) > 0 {
 			t.Errorf("%s: something was kept", place)
 		}
 	}
-	t.Setenv(Env, "")
-	if dir := filepath.Dir(For("a").path()); !strings.HasPrefix(dir, home) || !strings.HasSuffix(dir, filepath.Join("fence", "sweeps")) {
-		t.Errorf("got %s, want fence/sweeps in the user's cache", dir)
+	for _, on := range []string{"", "on", "1", "TRUE"} {
+		t.Setenv(Env, on)
+		dir := filepath.Dir(For("a").path())
+		if !strings.HasPrefix(dir, home) || !strings.HasSuffix(dir, filepath.Join("fence", "sweeps")) {
+			t.Errorf("%q: got %s, want fence/sweeps in the user's cache", on, dir)
+		}
 	}
 }
 
