@@ -256,6 +256,10 @@ func TestExploreErrors(t *testing.T) {
 		"sim: there are no processes; need at least one" {
 		t.Errorf("no nodes: got %v", err)
 	}
+	crowd := sim.Space{Nodes: nodes(101, func(int) sim.Process { return &told{} })}
+	if _, err := sim.Explore(t.Context(), crowd); err == nil || !strings.Contains(err.Error(), "at most 100") {
+		t.Errorf("101 nodes: got %v", err)
+	}
 	withMap := sim.Space{Nodes: nodes(1, func(int) sim.Process { return &forgetful{seen: map[int]bool{}} })}
 	want := "sim: explore: *sim_test.forgetful.seen is a map, whose content has no defined order; use another type, " +
 		"such as a slice"

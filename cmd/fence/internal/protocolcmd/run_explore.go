@@ -25,7 +25,7 @@ import (
 	"fence/report/views"
 )
 
-// exploredStates bounds an exploration that names no limit: some 100 MB.
+// exploredStates bounds an exploration that names no limit.
 const exploredStates = 1_000_000
 
 // addExplore adds the flags of an exploration.
@@ -36,7 +36,7 @@ func (r *runner) addExplore(fs *pflag.FlagSet) {
 	fs.IntVar(&r.space.Crashes, "crashes", 0,
 		"with --explore: the maximum number of process crashes in one execution; 0 uses the scenario's setting")
 	fs.Int64Var(&r.space.MaxStates, "max-states", exploredStates,
-		"with --explore: stop after this many `states`; each state takes about 100 bytes of memory")
+		"with --explore: stop after this many `states`, or at 1 GB of memory (200 bytes a state, if that is more)")
 }
 
 // fitting refuses flags that would mean nothing.
