@@ -63,6 +63,8 @@ func TestValidateNamesWhatIsWrong(t *testing.T) {
 		}, []string{"think + work up to the first check = 0s"}},
 		{"pauses without end", func(p *Params) { p.PauseRate, p.Pause = 1e6, dist.Dist{} },
 			[]string{"pause-rate = 1e+06", "pauses per trial, over the limit of 10000000"}},
+		{"too many writes", func(p *Params) { p.Horizon, p.Writes = 200*time.Hour, 1000 },
+			[]string{"writes = 1000", "5.7e+07 writes per trial"}},
 		{"steps without end", func(p *Params) { p.StepEvery = dist.Dist{} }, []string{"step-every = 0s"}},
 		{"failovers without end", func(p *Params) { p.Failover, p.FailoverEvery = Lossy, dist.Dist{} },
 			[]string{"failover-every = 0s"}},
