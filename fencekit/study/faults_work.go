@@ -12,35 +12,42 @@ import (
 // the check and the send would therefore move before the check, and the check would look safer than it is. This file
 // moves the pauses with the work instead.
 
-// drawnWork records the work of one attempt, and the start of each of its pauses, before an edit.
+// A workRecord describes the attempts that have pauses, as they were before an edit.
+type workRecord struct {
+	attempts []drawnWork
+	starts   []time.Duration // of all their pauses
+}
+
+// drawnWork records the work of one attempt, and the start of each of its pauses.
 type drawnWork struct {
 	client, attempt int
 	work            time.Duration
-	starts          []time.Duration
+	from, to        int // its part of workRecord.starts
 }
 
-// recordWork returns a record of each attempt that has pauses.
-func recordWork(s *lease.Schedule) []drawnWork {
-	var records []drawnWork
+// record replaces the record by that of a schedule.
+func (r *workRecord) record(s *lease.Schedule) {
+	r.attempts = r.attempts[:0]
+	r.starts = r.starts[:0]
 	for i, c := range s.Clients {
-		for k, a := range c.Attempts {
+		for k := range c.Attempts {
+			a := &c.Attempts[k]
 			if len(a.Pauses) == 0 {
 				continue
 			}
-			record := drawnWork{client: i, attempt: k, work: a.Work}
+			from := len(r.starts)
 			for _, pause := range a.Pauses {
-				record.starts = append(record.starts, pause.At)
+				r.starts = append(r.starts, pause.At)
 			}
-			records = append(records, record)
+			r.attempts = append(r.attempts, drawnWork{i, k, a.Work, from, len(r.starts)})
 		}
 	}
-	return records
 }
 
-// movePausesWithWork adjusts the attempts whose work an edit has changed. It leaves alone the pauses that the edit has
-// added or moved.
-func movePausesWithWork(s *lease.Schedule, before []drawnWork, p *lease.Params) {
-	for _, old := range before {
+// movePauses adjusts the attempts whose work an edit has changed. It leaves alone the pauses that the edit has added or
+// moved.
+func (r *workRecord) movePauses(s *lease.Schedule, p *lease.Params) {
+	for _, old := range r.attempts {
 		if old.client >= len(s.Clients) || old.attempt >= len(s.Clients[old.client].Attempts) {
 			continue
 		}
@@ -50,7 +57,7 @@ func movePausesWithWork(s *lease.Schedule, before []drawnWork, p *lease.Params) 
 		}
 		a.Pauses = slices.Clone(a.Pauses) // the user's function may share the slice between goroutines
 		for j := range a.Pauses {
-			if at := &a.Pauses[j].At; slices.Contains(old.starts, *at) {
+			if at := &a.Pauses[j].At; slices.Contains(r.starts[old.from:old.to], *at) {
 				*at = movedStart(*at, old.work, a.Work, p)
 			}
 		}

@@ -39,11 +39,12 @@ func TestPausesThatTheEditPlacesAreNotMoved(t *testing.T) {
 	s := &lease.Schedule{Clients: []lease.Client{{Attempts: []lease.Attempt{
 		{Work: 100, Pauses: []lease.Pause{{At: 50}, {At: 60}}},
 	}}}}
-	before := recordWork(s)
+	var before workRecord
+	before.record(s)
 	a := &s.Clients[0].Attempts[0]
 	a.Work = 200
 	a.Pauses[1].At = 70
-	movePausesWithWork(s, before, &p)
+	before.movePauses(s, &p)
 	if a.Pauses[0].At != 100 || a.Pauses[1].At != 70 {
 		t.Errorf("got %v, want pauses at 100ns and 70ns", a.Pauses)
 	}
