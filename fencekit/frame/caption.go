@@ -63,14 +63,13 @@ func (f Frame) sentences() (shown []Note) {
 // columns if they distinguish the sentence from another of the same kind, as after a join.
 func (f Frame) scope(note Note, hasOther bool) string {
 	says := func(n Note) bool { return n == note || n.Kind == note.Kind && n.Value != 0 && note.Value != 0 }
-	lacks := func(set []Note) bool { return !slices.ContainsFunc(set, says) }
-	isEverywhere := func(n *cellNotes) bool { return !slices.ContainsFunc(n.sets, lacks) }
+	isEverywhere := func(n *cellNotes) bool { return !slices.Contains(n.sets.having(says), false) }
 	if !hasOther && slices.ContainsFunc(f.distinctNotes(), isEverywhere) { // the usual case needs no look at the rows
 		return ""
 	}
 	marked, has := make([]bool, f.Rows()), map[*cellNotes]bool{}
 	for _, n := range f.distinctNotes() {
-		inSet := mapped(n.sets, func(set []Note) bool { return slices.ContainsFunc(set, says) })
+		inSet := n.sets.having(says)
 		for row := range marked {
 			if inSet[n.index(row)] {
 				marked[row] = true

@@ -1,16 +1,21 @@
 package frame
 
-import (
-	"encoding/binary"
-	"slices"
-
-	"fence/internal/sliceutil"
-)
+import "slices"
 
 // cellNotes holds the notes of a column. It is never changed, so columns share it. nil has no notes.
+//
+// It has only the sets that its cells have, in the order of their first cells. So the cost of any operation follows the
+// rows that are present, and not those that they were taken from.
 type cellNotes struct {
-	sets [][]Note
-	of   []int32 // the set of each cell; nil if all cells have sets[0]
+	sets *noteSets // at least one
+	of   []int32   // the set of each cell; nil if all cells have the first
+}
+
+// uniformNotes returns the notes of a column whose cells all have one set, even if that is empty.
+func uniformNotes(set []Note) *cellNotes {
+	var b setBuilder
+	b.add(set)
+	return &cellNotes{sets: b.sets()}
 }
 
 func (n *cellNotes) index(row int) int32 {
@@ -20,63 +25,16 @@ func (n *cellNotes) index(row int) int32 {
 	return n.of[row]
 }
 
+// at returns a copy of the notes of a cell.
 func (n *cellNotes) at(row int) []Note {
 	if n == nil {
 		return nil
 	}
-	return n.sets[n.index(row)]
+	return n.sets.set(n.index(row))
 }
 
-// used returns the sets that some cell has, in the order of the cells.
-func (n *cellNotes) used() (sets []int32) {
-	if n.of == nil {
-		return []int32{0}
-	}
-	seen := make([]bool, len(n.sets))
-	for _, k := range n.of {
-		if !seen[k] {
-			seen[k] = true
-			sets = append(sets, k)
-		}
-		if len(sets) == len(n.sets) {
-			break
-		}
-	}
-	return sets
-}
-
-// A setList stores each distinct set of notes once.
-type setList struct {
-	sets  [][]Note
-	ids   map[Note]uint64
-	byKey map[string]int32 // a key holds the ids of the notes
-	last  int32
-}
-
-// add returns the index of a set.
-func (l *setList) add(set []Note) int32 {
-	if l.sets == nil {
-		l.ids, l.byKey = map[Note]uint64{}, map[string]int32{}
-	} else if slices.Equal(set, l.sets[l.last]) {
-		return l.last
-	}
-	key := make([]byte, 0, 32)
-	for _, note := range set {
-		if l.ids[note] == 0 {
-			l.ids[note] = uint64(len(l.ids) + 1)
-		}
-		key = binary.AppendUvarint(key, l.ids[note])
-	}
-	if _, known := l.byKey[string(key)]; !known {
-		l.byKey[string(key)] = int32(len(l.sets))
-		l.sets = append(l.sets, sliceutil.Distinct(set))
-	}
-	l.last = l.byKey[string(key)]
-	return l.last
-}
-
-// cells returns the notes of a column, given the index of each cell's set.
-func (l *setList) cells(rows int, index func(row int) int32) *cellNotes {
+// cells returns the notes of a column. index adds the set of a cell to the builder, and is called row by row.
+func (b *setBuilder) cells(rows int, index func(row int) int32) *cellNotes {
 	var of []int32
 	for row := range rows {
 		k := index(row)
@@ -87,52 +45,59 @@ func (l *setList) cells(rows int, index func(row int) int32) *cellNotes {
 			of[row] = k
 		}
 	}
-	if of == nil && (rows == 0 || len(l.sets[0]) == 0) {
+	if len(b.list.members) == 0 {
 		return nil
 	}
-	return &cellNotes{sets: l.sets, of: of}
+	return &cellNotes{sets: b.sets(), of: of}
 }
 
 // notesOf collects the notes of a column.
 func notesOf(rows int, notes func(row int) []Note) *cellNotes {
-	var l setList
-	return l.cells(rows, func(row int) int32 { return l.add(notes(row)) })
+	var b setBuilder
+	return b.cells(rows, func(row int) int32 { return b.add(notes(row)) })
 }
 
 // with returns the notes of both n and m, cell by cell.
 func (n *cellNotes) with(m *cellNotes) *cellNotes {
+	const mostSearched = 32 // notes, above which maps are quicker
 	switch {
 	case n == nil || n == m:
 		return m
 	case m == nil:
 		return n
-	case m.of == nil:
-		sets := mapped(n.sets, func(set []Note) []Note { return sliceutil.Distinct(slices.Concat(set, m.sets[0])) })
-		return &cellNotes{sets: sets, of: n.of}
+	case m.of == nil && len(m.sets.notes) <= mostSearched:
+		return &cellNotes{sets: n.sets.plus(m.at(0)), of: n.of}
 	}
-	var l setList
-	merged := memoized(func(k [2]int32) int32 { return l.add(slices.Concat(n.sets[k[0]], m.sets[k[1]])) })
-	return l.cells(len(m.of), func(row int) int32 { return merged([2]int32{n.index(row), m.of[row]}) })
+	var b setBuilder
+	var ids []int32
+	first, second := b.importing(n.sets), b.importing(m.sets)
+	if m.of == nil {
+		for k := range int32(n.sets.len()) {
+			ids = second(first(ids[:0], k), 0)
+			b.append(ids)
+		}
+		return &cellNotes{sets: b.sets(), of: n.of}
+	}
+	merged := memoized(func(k [2]int32) int32 {
+		ids = second(first(ids[:0], k[0]), k[1])
+		return b.addIDs(ids)
+	})
+	return b.cells(len(m.of), func(row int) int32 { return merged([2]int32{n.index(row), m.of[row]}) })
 }
 
-// edited replaces each note by the result of edit, or removes it if edit returns false.
+// edited replaces each note by the result of edit, or removes it if edit returns false. It may call edit twice.
 func (n *cellNotes) edited(edit func(Note) (Note, bool)) *cellNotes {
 	if n == nil {
 		return nil
 	}
-	sets := make([][]Note, len(n.sets))
-	for k, set := range n.sets {
-		for _, note := range set {
-			if note, keep := edit(note); keep {
-				sets[k] = append(sets[k], note)
-			}
-		}
-		sets[k] = sliceutil.Distinct(sets[k])
-	}
-	if !slices.ContainsFunc(sets, func(set []Note) bool { return len(set) > 0 }) {
+	switch sets := n.sets.edited(edit); {
+	case len(sets.notes) == 0:
 		return nil
+	case sets == n.sets:
+		return n
+	default:
+		return &cellNotes{sets: sets, of: n.of}
 	}
-	return &cellNotes{sets: sets, of: n.of}
 }
 
 // memoized returns a function that calls compute only once for each argument.
@@ -154,19 +119,60 @@ func memoized[K comparable, V any](compute func(K) V) func(K) V {
 	}
 }
 
+// forCells returns the notes of a column whose cells have some of the sets, as in [noteSets.ids]. It takes over of.
+func (s *noteSets) forCells(of []int32) *cellNotes {
+	if len(of) == 0 {
+		return &cellNotes{sets: uniformNotes(nil).sets, of: []int32{}}
+	}
+	used := newRenumbering(s.len()+1, len(of))
+	for row, k := range of {
+		of[row] = used.number(k)
+	}
+	if len(used.old) != s.len() || !slices.Equal(used.old, s.indices()) {
+		s = s.subset(used.old, nil)
+	}
+	return &cellNotes{sets: s, of: of}
+}
+
+// merged returns the same notes without repeated sets, which an edit may leave. It returns nil if no cell has a note.
+func (n *cellNotes) merged() *cellNotes {
+	if len(n.sets.notes) == 0 {
+		return nil
+	}
+	if n.of == nil {
+		return n
+	}
+	first := map[string]int32{}
+	var key []byte
+	firstEqual := mapped(n.sets.indices(), func(k int32) int32 {
+		key = appendKey(key[:0], n.sets.ids(k))
+		if _, known := first[string(key)]; !known {
+			first[string(key)] = k
+		}
+		return first[string(key)]
+	})
+	switch len(first) {
+	case 1:
+		return &cellNotes{sets: n.sets.subset([]int32{0}, nil)}
+	case n.sets.len():
+		return n
+	}
+	return n.sets.forCells(picked(firstEqual, n.of))
+}
+
+// compacted drops the sets that no cell has, for notes that were stored.
+func (n *cellNotes) compacted() *cellNotes {
+	if n.of == nil {
+		return &cellNotes{sets: n.sets.subset([]int32{0}, nil)}
+	}
+	return n.sets.forCells(n.of)
+}
+
 func (n *cellNotes) pick(rows []int) *cellNotes {
 	if n == nil || n.of == nil {
 		return n
 	}
-	return &cellNotes{sets: n.sets, of: picked(n.of, rows)}
-}
-
-// withEmptySet returns the same notes with an empty set at the end, which gather then need not add.
-func (n *cellNotes) withEmptySet() *cellNotes {
-	if n == nil || len(n.sets[len(n.sets)-1]) == 0 {
-		return n
-	}
-	return &cellNotes{sets: append(slices.Clip(n.sets), nil), of: n.of}
+	return n.sets.forCells(picked(n.of, rows))
 }
 
 // gather is like pick, but a negative index gives a cell without notes.
@@ -174,21 +180,23 @@ func (n *cellNotes) gather(rows []int) *cellNotes {
 	if n == nil {
 		return nil
 	}
-	out := &cellNotes{sets: n.withEmptySet().sets, of: make([]int32, len(rows))}
-	for k, i := range rows {
-		out.of[k] = int32(len(out.sets) - 1)
-		if i >= 0 {
-			out.of[k] = n.index(i)
-		}
+	empty := int32(n.sets.len())
+	if len(n.sets.ids(empty-1)) == 0 {
+		empty--
 	}
-	return out
+	return n.sets.forCells(mapped(rows, func(row int) int32 {
+		if row < 0 {
+			return empty
+		}
+		return n.index(row)
+	}))
 }
 
 func (n *cellNotes) slice(lo, hi int) *cellNotes {
-	if n == nil || n.of == nil {
+	if n == nil || n.of == nil || hi-lo == len(n.of) {
 		return n
 	}
-	return &cellNotes{sets: n.sets, of: n.of[lo:hi:hi]}
+	return n.sets.forCells(slices.Clone(n.of[lo:hi]))
 }
 
 // stackedNotes returns the notes of the columns' cells, one column after the other.
@@ -198,24 +206,37 @@ func stackedNotes(cols []Column) *cellNotes {
 	if (first == nil || first.of == nil) && !slices.ContainsFunc(cols, differs) {
 		return first
 	}
-	var l setList
+	var b setBuilder
+	indices := memoized(b.addAll)
 	var of []int32
 	for _, c := range cols {
-		index := memoized(func(k int32) int32 {
-			if c.notes == nil {
-				return l.add(nil)
-			}
-			return l.add(c.notes.sets[k])
-		})
-		of = slices.Grow(of, c.Len())
-		for row := range c.Len() {
-			of = append(of, index(c.notes.index(row)))
+		rows := c.Len()
+		if rows == 0 {
+			continue
+		}
+		index := indices(c.notes)
+		of = slices.Grow(of, rows)
+		for row := range rows {
+			of = append(of, index[c.notes.index(row)])
 		}
 	}
-	if len(l.sets) <= 1 {
-		return l.cells(min(len(of), 1), func(int) int32 { return 0 })
+	if b.list.len() <= 1 {
+		return b.cells(0, nil)
 	}
-	return &cellNotes{sets: l.sets, of: of}
+	return &cellNotes{sets: b.sets(), of: of}
+}
+
+// addAll adds the sets of a column, and returns their indices. Equal sets get the same one.
+func (b *setBuilder) addAll(n *cellNotes) []int32 {
+	if n == nil {
+		return []int32{b.addIDs(nil)}
+	}
+	var ids []int32
+	appendSet := b.importing(n.sets)
+	return mapped(n.sets.indices(), func(k int32) int32 {
+		ids = appendSet(ids[:0], k)
+		return b.addIDs(ids)
+	})
 }
 
 // shareNotes lets the columns that have equal notes share them, so that later operations handle those only once.
@@ -224,7 +245,7 @@ func shareNotes(cols []Column) {
 	var distinct []*cellNotes
 	shared := memoized(func(n *cellNotes) *cellNotes {
 		for _, m := range distinct[max(0, len(distinct)-mostCompared):] {
-			if slices.EqualFunc(n.sets, m.sets, slices.Equal) && slices.Equal(n.of, m.of) {
+			if n.sets.equal(m.sets) && slices.Equal(n.of, m.of) {
 				return m
 			}
 		}

@@ -2,31 +2,32 @@ package frame
 
 import "slices"
 
-// pool returns the notes of a value that is computed from cells with the given sets of notes. Of the notes that differ
-// only in their Value, it keeps the smallest and the largest.
-func pool(sets [][]Note) (all []Note) {
-	if len(sets) == 1 {
-		return sets[0]
+// pool returns the notes of a value that is computed from cells with some distinct sets. Of the notes that differ only
+// in their Value, it keeps the smallest and the largest.
+func (s *noteSets) pool(chosen []int32) (all []Note) {
+	if len(chosen) == 1 {
+		return s.set(chosen[0])
 	}
-	var kinds []Note // without their Value
-	extremes, count := map[Note][2]float64{}, map[Note]int{}
-	for _, set := range sets {
-		for _, note := range set {
-			count[note]++
-			value := note.Value
-			note.Value = 0
-			known, ok := extremes[note]
-			if !ok {
-				kinds = append(kinds, note)
-				known = [2]float64{value, value}
+	forms := newRenumbering(len(s.forms), len(chosen))
+	var extremes [][2]float64 // by the new number of the form
+	vouching := map[compactNote]int{}
+	for _, k := range chosen {
+		for _, id := range s.ids(k) {
+			note := s.notes[id]
+			if s.forms[note.form].Effect == NoteVouches {
+				vouching[note]++
 			}
-			extremes[note] = [2]float64{min(known[0], value), max(known[1], value)}
+			i := int(forms.number(note.form))
+			if i == len(extremes) {
+				extremes = append(extremes, [2]float64{note.value, note.value})
+			}
+			extremes[i] = [2]float64{min(extremes[i][0], note.value), max(extremes[i][1], note.value)}
 		}
 	}
-	for _, note := range kinds {
-		values := extremes[note]
-		for _, note.Value = range slices.Compact(values[:]) {
-			if note.Effect != NoteVouches || count[note] == len(sets) {
+	for i, form := range forms.old {
+		note := s.forms[form]
+		for _, note.Value = range slices.Compact(extremes[i][:]) {
+			if note.Effect != NoteVouches || vouching[compactNote{form, note.Value}] == len(chosen) {
 				all = append(all, note)
 			}
 		}
@@ -35,9 +36,7 @@ func pool(sets [][]Note) (all []Note) {
 }
 
 // pooledAll gives every cell the notes of a summary of the whole column.
-func (n *cellNotes) pooledAll() *cellNotes {
-	return &cellNotes{sets: [][]Note{pool(picked(n.sets, mapped(n.used(), func(k int32) int { return int(k) })))}}
-}
+func (n *cellNotes) pooledAll() *cellNotes { return uniformNotes(n.sets.pool(n.sets.indices())) }
 
 // pooled returns the notes of a summary of each span. Overlapping spans all get the notes of the whole column, which is
 // cautious and takes linear time.
@@ -50,17 +49,22 @@ func (n *cellNotes) pooled(s spans) *cellNotes {
 	case s.overlap:
 		return n.pooledAll()
 	}
-	lastSpan := slices.Repeat([]int{-1}, len(n.sets))
-	var sets [][]Note
-	return notesOf(s.len(), func(i int) []Note {
-		sets = sets[:0]
+	lastSpan := slices.Repeat([]int{-1}, n.sets.len())
+	var b setBuilder
+	var chosen []int32
+	alone := memoized(func(k int32) int32 { return b.add(n.sets.set(k)) })
+	return b.cells(s.len(), func(i int) int32 {
+		chosen = chosen[:0]
 		for _, row := range s.of(i) {
 			if k := n.of[row]; lastSpan[k] != i {
 				lastSpan[k] = i
-				sets = append(sets, n.sets[k])
+				chosen = append(chosen, k)
 			}
 		}
-		return pool(sets)
+		if len(chosen) == 1 {
+			return alone(chosen[0])
+		}
+		return b.add(n.sets.pool(chosen))
 	})
 }
 
@@ -80,6 +84,7 @@ func (s Summary) notes(sources []*cellNotes) (all *cellNotes) {
 
 // doubts returns the doubts about any cell of the frame, for cells that show or summarise all of it.
 func (f Frame) doubts() *cellNotes {
-	doubts := f.NotesWhere(Note.isDoubt)
-	return (&cellNotes{sets: [][]Note{pool([][]Note{doubts, nil})}}).edited(ofOtherQuantity)
+	doubts := uniformNotes(f.NotesWhere(Note.isDoubt))
+	withEmptySet := []int32{0, 1} // a single set would keep every Value
+	return uniformNotes(doubts.sets.pool(withEmptySet)).edited(ofOtherQuantity)
 }

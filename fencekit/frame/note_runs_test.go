@@ -12,7 +12,7 @@ func TestStoredNotesHoldOnePeriodOfTheCells(t *testing.T) {
 		"0*2 1*1":     slices.Repeat([]int32{0, 0, 1}, 1000)[:2999],
 		"0*2 1*3":     {0, 0, 1, 1, 1},
 	} {
-		_, runs := (&cellNotes{sets: sets, of: cells}).runs()
+		runs := notesOf(len(cells), func(row int) []Note { return sets[cells[row]] }).runs()
 		if runs != want {
 			t.Errorf("got the runs %.40q, want %q", runs, want)
 		}

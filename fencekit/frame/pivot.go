@@ -55,9 +55,6 @@ func (f Frame) pivot(p Pivot) (Frame, error) {
 	if err := pivotRows(at, keyOf, labelOf, len(keyFirst), by); err != nil {
 		return Frame{}, err
 	}
-	for i := range values {
-		values[i].notes = values[i].notes.withEmptySet()
-	}
 	wide := make([][]Column, len(names)) // by label
 	for k, label := range names {
 		wide[k] = mapped(values, func(c Column) Column {

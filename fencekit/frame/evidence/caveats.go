@@ -187,5 +187,5 @@ func InAllRows(f frame.Frame, kind string) []string {
 // HasShortRecording reports whether a cell has the caveat [ShortRecording].
 func HasShortRecording(f frame.Frame, column string, row int) bool {
 	c, err := f.Column(column)
-	return err == nil && OfKind(c.Notes(row), ShortRecording) != nil
+	return err == nil && cellNotes(c, row, ShortRecording) != nil
 }

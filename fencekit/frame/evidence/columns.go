@@ -19,7 +19,7 @@ func FromColumns(f frame.Frame, rulesOf func(row int) []string) frame.Frame {
 			Remedy: "more trials raise the precision, unless the measure stays at zero"})
 		inVain := CaveatNotes(Caveat{Kind: Imprecise, Fact: "the precision was not reached"})
 		f = f.WithNotes(func(row int) []frame.Note {
-			if OfKind(precise.Notes(row), ShortRecording) != nil {
+			if cellNotes(precise, row, ShortRecording) != nil {
 				return inVain
 			}
 			return onlyIf(precise.Text(row) == "false", missed)
@@ -145,7 +145,7 @@ func hasViolation(c frame.Column, row int) bool { return c.Float(row) > 0 }
 // otherwise. The lease decides most results, but has a column only if the settings vary it.
 func PresetLeases(f frame.Frame) string {
 	const mostListed = 6
-	if _, shown := column(f, "lease_ms"); shown || len(Texts(f.Notes(), PresetLease)) < 2 {
+	if _, shown := column(f, "lease_ms"); shown || len(Texts(FindNotes(f, PresetLease), PresetLease)) < 2 {
 		return ""
 	}
 	text := "the presets' leases differ"

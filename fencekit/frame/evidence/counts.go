@@ -47,7 +47,7 @@ var CountingKinds = []string{Hung, Unfinished, Undecided, NoLeader, Waited, Outl
 func SummedCounts(c frame.Column, rows []int, runs float64, settings int) (summed []frame.Note) {
 	var notes []frame.Note
 	for _, row := range rows {
-		notes = append(notes, OfKind(c.Notes(row), CountingKinds...)...)
+		notes = append(notes, cellNotes(c, row, CountingKinds...)...)
 	}
 	sum := func(notes []frame.Note) (total float64) {
 		for _, n := range notes {

@@ -185,6 +185,11 @@ func FindNotes(f frame.Frame, kinds ...string) []frame.Note {
 	return f.NotesWhere(func(n frame.Note) bool { return slices.Contains(kinds, n.Kind) })
 }
 
+// cellNotes returns the notes of one cell that have one of the kinds.
+func cellNotes(c frame.Column, row int, kinds ...string) []frame.Note {
+	return c.NotesWhere(row, func(n frame.Note) bool { return slices.Contains(kinds, n.Kind) })
+}
+
 // Texts returns the distinct texts of the notes that have one of the kinds.
 func Texts(notes []frame.Note, kinds ...string) []string {
 	return sliceutil.Distinct(sliceutil.Map(OfKind(notes, kinds...), func(n frame.Note) string { return n.Text }))

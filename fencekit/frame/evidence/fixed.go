@@ -15,7 +15,7 @@ const Fixed = "fixed"
 // FixedInAllRows returns the names and the values in the [Fixed] notes that hold for all rows of a frame. It omits a
 // setting in which the sweeps differ, because a row may pool one that has the note with one that has the default.
 func FixedInAllRows(f frame.Frame) (names, values []string) {
-	notes := f.Notes()
+	notes := FindNotes(f, Fixed, Sweep)
 	if OfKind(notes, Fixed) == nil {
 		return nil, nil
 	}

@@ -22,7 +22,7 @@ func MarkExact(f frame.Frame, names []string, isExact func(row int) bool) frame.
 
 // IsExact reports whether a cell is 0 by construction.
 func IsExact(c frame.Column, row int) bool {
-	return slices.Contains(c.Notes(row), ExactNote()) && c.Float(row) == 0
+	return c.Float(row) == 0 && c.NotesWhere(row, func(n frame.Note) bool { return n == ExactNote() }) != nil
 }
 
 // LimitNames returns the names of the columns that hold the limits of an estimate, if its frame has them.
@@ -82,12 +82,11 @@ func withExactLimit(f frame.Frame, estimate frame.Column, name string) frame.Fra
 		return f
 	}
 	values := frame.Must(frame.Values[float64](limit))
-	estimates, _ := frame.Values[float64](estimate) // nil for whole numbers
 	changed := false
 	for row, x := range values {
-		mayBeZero := estimates == nil || estimates[row] == 0 // this is much quicker than reading the notes
-		if x != 0 && mayBeZero && IsExact(estimate, row) {
-			values[row], changed = 0, true
+		if x != 0 && IsExact(estimate, row) {
+			values[row] = 0
+			changed = true
 		}
 	}
 	if !changed {
@@ -103,7 +102,7 @@ func WithValues(f frame.Frame, c frame.Column, values []float64) frame.Frame {
 	if !slices.Contains(shown, c.Name) {
 		f = frame.Must(f.Front(shown...))
 	}
-	return f.WithNotes(c.Notes, c.Name)
+	return f.WithNotesFrom(c, c.Name)
 }
 
 // WithRecordingBounds gives the named rates per hour or year the bound that the note Unrecorded implies. Only tables
@@ -123,7 +122,7 @@ func WithRecordingBounds(f frame.Frame, names ...string) frame.Frame {
 			if IsExact(estimate, row) {
 				return nil
 			}
-			for _, n := range OfKind(estimate.Notes(row), Unrecorded) {
+			for _, n := range cellNotes(estimate, row, Unrecorded) {
 				bounds = append(bounds, frame.Note{Kind: High, Value: n.Value * hours, Effect: frame.NoteBounds,
 					Text: "the recording is too short to show this rate"})
 			}

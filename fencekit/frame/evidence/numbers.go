@@ -33,7 +33,7 @@ func WithoutExcessSums(f frame.Frame) frame.Frame {
 	for _, c := range Columns(f) { // pooling must still know that the limits include a recording's error
 		if FindNotes(frame.Must(frame.New(c)), Recorded) != nil {
 			f = f.WithNotes(func(row int) []frame.Note {
-				return onlyIf(OfKind(c.Notes(row), Recorded) != nil, []frame.Note{{Kind: Recorded}})
+				return onlyIf(cellNotes(c, row, Recorded) != nil, []frame.Note{{Kind: Recorded}})
 			}, c.Name)
 		}
 	}

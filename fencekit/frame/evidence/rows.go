@@ -50,9 +50,9 @@ func runsBySetting(f frame.Frame, parameters []frame.Column) [][]int {
 	}
 	settings := GroupRows(sliceutil.UpTo(f.Rows()), parameters...)
 	for _, runs := range settings {
-		sweeps := OfKind(seed.Notes(runs[0]), Sweep)
+		sweeps := cellNotes(seed, runs[0], Sweep)
 		for _, row := range runs[1:] {
-			if !slices.Equal(OfKind(seed.Notes(row), Sweep), sweeps) {
+			if !slices.Equal(cellNotes(seed, row, Sweep), sweeps) {
 				return nil
 			}
 		}
