@@ -29,8 +29,8 @@ func (t *table) addStates(grid *chart.Facets, panels []int) {
 }
 
 // InState returns a copy of a chart with sliders that draws the given state. A state that no row has is drawn without
-// data, and a figure that is not a chart is returned unchanged. It is for package study; other programs use the method
-// Slider of study.Figure.
+// data, and a figure that is not a chart is returned unchanged. Only the first call takes time for the other states, if
+// further ones are made on its result. It is for package study; other programs use the method Slider of study.Figure.
 func (f *Figure) InState(state int) *Figure {
 	body, isChart := f.body.(chartBody)
 	if !isChart {
@@ -38,6 +38,7 @@ func (f *Figure) InState(state int) *Figure {
 	}
 	core := *body.Chart
 	core.State = state
+	core.Condense()
 	if core.Legend.IsAmongData() { // a spot that is free in one state need not be free in the others
 		core.Legend = chart.Outside
 	}

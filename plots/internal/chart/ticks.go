@@ -251,6 +251,9 @@ func (a Axis) tickers(axis *plot.Axis, vertical bool) []plot.Ticker {
 	return tickers
 }
 
+// mostTickGaps limits how close the values may be to get a tick each: their range is at most so many times their gaps.
+const mostTickGaps = 15
+
 // tickValues returns the distinct values of the data if the ticks should be at them, and nil otherwise. On a
 // logarithmic x axis that is the case for values that double, as sizes often do.
 func (a Axis) tickValues(vertical bool) []float64 {
@@ -265,7 +268,7 @@ func (a Axis) tickValues(vertical bool) []float64 {
 	doubling, apart := len(xs) > 2 && len(xs) <= 9 && last < 10000, true
 	for i := range xs[1:] {
 		doubling = doubling && xs[i+1] == 2*xs[i]
-		apart = apart && xs[i+1]-xs[i] >= (last-xs[0])/15
+		apart = apart && xs[i+1]-xs[i] >= (last-xs[0])/mostTickGaps
 	}
 	if a.Log && doubling || !a.Log && apart {
 		return xs
