@@ -175,7 +175,7 @@ func listParameters(f frame.Frame, except ...string) []string {
 // rowKeys returns a text for each row. Rows have the same one if they agree in the parameters, and if their cells in
 // the column source come from the same sweeps.
 func rowKeys(f frame.Frame, source string, parameters []string) []string {
-	columns, c := evidence.Columns(frame.Must(f.Select(parameters...))), frame.Must(f.Column(source))
+	columns, c := columnsNamed(f, parameters), frame.Must(f.Column(source))
 	return sliceutil.Map(sliceutil.UpTo(f.Rows()), func(row int) string {
 		cells := sliceutil.Map(columns, func(c frame.Column) string { return c.Text(row) })
 		return strings.Join(append(cells, evidence.Texts(c.Notes(row), evidence.Sweep)...), "\x00")

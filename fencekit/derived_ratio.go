@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/internal/recorded"
 	"fence/internal/colname"
+	"fence/internal/sliceutil"
 )
 
 // withRatio adds a mean as a multiple of the baseline's.
@@ -70,9 +71,9 @@ func findBaselines(f, unfiltered frame.Frame, mean, difference string) ([]baseli
 	if readRate(f, mean) == nil || readRate(f, difference) == nil || !f.Has(varied) {
 		return nil, errors.New("it needs the mean and its difference to one baseline, both with limits")
 	}
-	parameters := listParameters(f, varied)
-	if varied == "algorithm" && countDistinctRows(f, "algorithm", "n") == countDistinctRows(f, "algorithm") {
-		parameters = listParameters(f, "algorithm", "n") // each algorithm may have its own default
+	parameters := pairingParameters(f, varied)
+	if varied == "algorithm" && countDistinctRows(f, "algorithm", "n") != countDistinctRows(f, "algorithm") {
+		parameters = listParameters(f, varied) // n was swept
 	}
 	byKey := map[string]baselineMean{}
 	for _, table := range []frame.Frame{unfiltered, f} {
@@ -101,6 +102,49 @@ func findBaselines(f, unfiltered frame.Frame, mean, difference string) ([]baseli
 		baselines = append(baselines, b)
 	}
 	return baselines, nil
+}
+
+// BaselinesFor returns the rows of unfiltered that may be the baseline of a row of f. They are all that
+// [WithNormalised] needs of it.
+func BaselinesFor(f, unfiltered frame.Frame) frame.Frame {
+	var roles []frame.Role
+	for _, c := range evidence.Columns(unfiltered) {
+		if role := c.Role(); role.Kind == frame.RoleDifference && unfiltered.Has(role.BaselineColumn) {
+			roles = append(roles, frame.Role{BaselineColumn: role.BaselineColumn, BaselineCell: role.BaselineCell})
+		}
+	}
+	isNeeded := make([]bool, unfiltered.Rows())
+	for _, role := range sliceutil.Distinct(roles) {
+		shared := sliceutil.Where(pairingParameters(f, role.BaselineColumn), unfiltered.Has)
+		own, others := columnsNamed(f, shared), columnsNamed(unfiltered, shared)
+		isWanted := map[string]bool{}
+		for row := range f.Rows() {
+			isWanted[evidence.RowKey(own, row)] = true
+		}
+		varied := frame.Must(unfiltered.Column(role.BaselineColumn))
+		for row := range isNeeded {
+			if varied.Text(row) == role.BaselineCell && isWanted[evidence.RowKey(others, row)] {
+				isNeeded[row] = true
+			}
+		}
+	}
+	if !slices.Contains(isNeeded, true) {
+		return frame.Frame{}
+	}
+	return frame.Must(unfiltered.Mask(isNeeded))
+}
+
+// pairingParameters returns the parameters in which a row always agrees with its baseline, which has another value of
+// the parameter varied. Each algorithm may have its own default for n.
+func pairingParameters(f frame.Frame, varied string) []string {
+	if varied == "algorithm" {
+		return listParameters(f, varied, "n")
+	}
+	return listParameters(f, varied)
+}
+
+func columnsNamed(f frame.Frame, names []string) []frame.Column {
+	return sliceutil.Map(names, func(name string) frame.Column { return frame.Must(f.Column(name)) })
 }
 
 // pairedRatio returns a/b, given their difference d on the same seeds. As in Fieller's theorem, r is a limit if the

@@ -39,11 +39,11 @@ func originsIn(notes []frame.Note) []origin {
 }
 
 // origin returns the origin of the rows that the table has.
-func (t Table) origin() origin { return merged(originsIn(t.f.Notes())) }
+func (t Table) origin() origin { return merged(originsIn(t.notes(evidence.Sweep))) }
 
 // origins returns the origin of each sweep that the table has rows of, or else the empty origin.
 func (t Table) origins() []origin {
-	if all := originsIn(t.f.Notes()); len(all) > 0 {
+	if all := originsIn(t.notes(evidence.Sweep)); len(all) > 0 {
 		return all
 	}
 	return []origin{""}
@@ -87,12 +87,12 @@ func (o origin) members() []jsonobject.Member {
 
 // origin returns the origin of a sweep of the lease model. Of the user's functions it can record only the kinds and
 // names.
-func (s *source) origin() origin {
+func (s *source) origin(rows frame.Frame) origin {
 	receiver := "study"
 	if len(s.model.options) > 0 {
 		receiver = goCall("study.With", s.model.arguments(), nil)
 	}
-	record := sweepspec.RecordGrid(s.grid.Combinations, s.whole)
+	record := sweepspec.RecordGrid(s.grid.Combinations, rows)
 	return s.model.sweepOrigin(goCall(receiver+".Sweep", nil, s.words), s.grid.Experiment.Seed, record, s.files)
 }
 
