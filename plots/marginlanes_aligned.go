@@ -139,37 +139,50 @@ func (l *alignedLayout) drawBars(i int) {
 	}
 	work.Max.X -= 1.5 * p.Mark // the name keeps clear of the check
 	l.box(work, lookWorks.style(p), []string{w.name, canvas.Literal(w.By)})
-	for _, pause := range w.pauses {
+	isDelayed := w.At-w.sent > l.length/25 && w.At > w.lease.Until
+	for i, pause := range w.pauses {
 		words := []string{"paused " + scene.Briefly(pause.To-pause.From), "paused"}
 		if pause.From >= w.checked {
 			words = slices.Insert(words, 0, words[0]+", just after the check", "paused after the check")
 		}
-		l.delay(since(pause.From, pause.To), words)
+		l.delay(since(pause.From, pause.To), words, !isDelayed && i == len(w.pauses)-1)
 	}
-	if w.At-w.sent > l.length/25 && w.At > w.lease.Until {
-		l.delay(since(w.sent, w.At), []string{"slow network", "network"})
+	if isDelayed {
+		l.delay(since(w.sent, w.At), []string{"slow network", "network"}, true)
 	}
 }
 
-// delay draws a hatched bar, with the first of the words that fits at its right end.
-func (l *alignedLayout) delay(r vg.Rectangle, words []string) {
+// delay draws a hatched bar, with the first of the words that fits at its right end. If the bar ends just after the
+// expiry, whose line must not cross the words, they go to its left end or, after the last bar of a row, behind it.
+func (l *alignedLayout) delay(r vg.Rectangle, words []string, isLast bool) {
 	p, pad := l.p, 0.3*l.p.LabelSize
 	fill := canvas.Mix(p.Background, p.Muted, 0.13)
 	hatched := Style{Color: canvas.Mix(p.Background, p.Muted, 0.4), Fill: fill, Hatch: Back}
 	canvas.FillRect(l.c, r, hatched, 2*p.Gap, p.Hair)
-	style, at := p.TextStyle(p.LabelSize, p.Ink), vg.Point{X: r.Max.X - 2*pad, Y: (r.Min.Y + r.Max.Y) / 2}
-	room := r.Size().X
-	if expiry := l.x(l.length); r.Max.X > expiry { // the line of the expiry must not cross the words
-		room = r.Max.X - max(r.Min.X, expiry)
+	style, y := p.TextStyle(p.LabelSize, p.Ink), (r.Min.Y+r.Max.Y)/2
+	fitting := func(room vg.Length) string {
+		if i := slices.IndexFunc(words, func(text string) bool { return style.Width(text)+4*pad <= room }); i >= 0 {
+			return words[i]
+		}
+		return ""
 	}
-	for _, text := range words {
-		if width := style.Width(text); width+4*pad <= room {
-			ground := canvas.Rect(at.X-width-pad, at.Y-2*pad, at.X+pad, at.Y+2*pad)
-			canvas.FillRect(l.c, ground, Style{Color: fill}, 0, 0)
-			p.Write(l.c, style, at, canvas.Right, text)
-			return
+	expiry := l.x(l.length)
+	text, right := fitting(r.Size().X), r.Max.X-2*pad
+	if r.Min.X < expiry && expiry < r.Max.X {
+		if text = fitting(r.Max.X - expiry); text == "" {
+			text = fitting(expiry - r.Min.X - pad)
+			right = r.Min.X + 3*pad + style.Width(text)
 		}
 	}
+	if text == "" {
+		if isLast && r.Max.X > expiry {
+			p.Write(l.c, style, vg.Point{X: r.Max.X + 2*pad, Y: y}, canvas.Left, fitting(l.c.Max.X-r.Max.X))
+		}
+		return
+	}
+	ground := canvas.Rect(right-style.Width(text)-pad, y-2*pad, right+pad, y+2*pad)
+	canvas.FillRect(l.c, ground, Style{Color: fill}, 0, 0)
+	p.Write(l.c, style, vg.Point{X: right, Y: y}, canvas.Right, text)
 }
 
 // drawEdges draws and names the start of the margin and the end of the lease.

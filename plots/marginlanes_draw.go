@@ -32,28 +32,57 @@ func (b marginBody) lanesHeight(p *canvas.Renderer) vg.Length {
 	return (vg.Length(len(b.writes))*marginLane+1.1+2.1*leaseBar)*p.LabelSize + 1.8*p.TickSize
 }
 
+// remarkLines returns the remark, wrapped to a width, and its height.
+func (b marginBody) remarkLines(p *canvas.Renderer, width vg.Length) (lines []string, height vg.Length) {
+	if b.remark == "" {
+		return nil, 0
+	}
+	lines = p.Wrap(p.LabelSize, b.remark, width)
+	return lines, (1.25*vg.Length(len(lines)) + 0.6) * p.LabelSize
+}
+
+// drawRemark writes the remark at the top of a canvas, and returns the rest.
+func (b marginBody) drawRemark(p *canvas.Renderer, c draw.Canvas) draw.Canvas {
+	lines, height := b.remarkLines(p, c.Size().X)
+	for i, line := range lines {
+		at := vg.Point{X: c.Min.X, Y: c.Max.Y - (0.7+1.25*vg.Length(i))*p.LabelSize}
+		p.Write(c, p.Bold(p.LabelSize, harmInk(p)), at, canvas.Left, line)
+	}
+	c.Max.Y -= height
+	return c
+}
+
 func (b marginBody) Height(p *canvas.Renderer, width vg.Length) vg.Length {
+	_, remark := b.remarkLines(p, width)
 	switch {
 	case b.curves == nil:
 		return b.lanesHeight(p)
+	case b.writes == nil && curvesBeside(p, width):
+		return b.curves.columnHeight(p) // as with lanes, so that a slider does not resize the figure
+	case b.writes == nil:
+		return remark + b.curves.rowHeight(p)
 	case curvesBeside(p, width):
-		return max(b.lanesHeight(p), curvesHeight*p.LabelSize)
+		return max(remark+b.lanesHeight(p), b.curves.columnHeight(p))
 	}
-	return b.lanesHeight(p) + (curvesRowHeight+1)*p.LabelSize
+	return remark + b.lanesHeight(p) + b.curves.rowHeight(p) + p.LabelSize
 }
 
 func (b marginBody) Draw(p *canvas.Renderer, c draw.Canvas) {
 	switch size := c.Size(); {
 	case b.curves == nil:
+	case b.writes == nil:
+		b.curves.draw(p, b.drawRemark(p, c))
+		return
 	case curvesBeside(p, size.X):
 		width := max(0.3*size.X, 18*p.LabelSize)
 		b.curves.draw(p, draw.Crop(c, size.X-width, 0, 0, 0))
 		c.Max.X -= width + 2*p.LabelSize
 	default:
-		height := size.Y * curvesRowHeight * p.LabelSize / b.Height(p, size.X)
+		height := size.Y * b.curves.rowHeight(p) / b.Height(p, size.X)
 		b.curves.draw(p, draw.Crop(c, 0, 0, 0, height-size.Y))
 		c.Min.Y += height + p.LabelSize
 	}
+	c = b.drawRemark(p, c)
 	if b.aligned != nil {
 		b.aligned.draw(p, c)
 		return
