@@ -84,7 +84,8 @@ func (f Figure) widthOf(made *plots.Figure) vg.Length {
 	columns := f.columns
 	if columns == 0 && f.width == 0 && f.venue.name != "" {
 		columns = 1
-		if made.Width > 1.5*plots.SingleColumn && !f.isRun { // the chart has asked for a wide figure
+		fitsColumn := f.isRun || f.chart == marginChart
+		if made.Width > 1.5*plots.SingleColumn && !fitsColumn { // the chart has asked for a wide figure
 			columns = 2
 		}
 	}

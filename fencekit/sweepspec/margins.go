@@ -21,6 +21,9 @@ func ShownMargins(length time.Duration) []time.Duration {
 // SliderMargins returns the positions of a slider for the margin. They are evenly spaced, and there are at least two.
 func SliderMargins(length time.Duration) []time.Duration { return roundMargins(length, 50) }
 
+// StudyMargins is like [SliderMargins] for a figure that has other sliders too, and so can afford fewer positions.
+func StudyMargins(length time.Duration) []time.Duration { return roundMargins(length, 20) }
+
 // roundMargins returns the multiples of a round step from 0 to five sixths of a lease, where nearly every write is
 // aborted. The step is the smallest that needs at most the given number of steps.
 func roundMargins(length time.Duration, steps int) (margins []time.Duration) {
