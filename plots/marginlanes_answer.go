@@ -47,8 +47,7 @@ func (o MarginAnswer) Figure(run *trace.Log) (*Figure, error) {
 	f.titleClauses = []string{"With " + textutil.Join(settings, "and") + ",", curves.answer()}
 	f.Title = f.titleClauses[0] + " " + f.titleClauses[1]
 
-	subject := "the share of aborted writes and the rate of destroyed work against the margin, at " +
-		textutil.Join(settings, "and")
+	subject := "aborted writes and destroyed work, at " + textutil.Join(settings, "and")
 	parts := partsOf(o.Sweep, abortColumn, o.Damage)
 	parts.Doubts = ""
 	f.Caption = captionWith(parts, subject, o.AboutLanes, curves.note, curves.unitNote())
