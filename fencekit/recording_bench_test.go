@@ -85,3 +85,21 @@ func BenchmarkRowsOfARecording(b *testing.B) {
 	}
 	b.ReportMetric(float64(ofLarge)/float64(ofSmall), "x/thousand-pauses")
 }
+
+// BenchmarkFit compares rare sampling over a fitted recording with that over the recording alone.
+func BenchmarkFit(b *testing.B) {
+	recorded := withRecording(b, 30_000, "exp(2s)", "pareto(40ms,2.2)")
+	recorded.Sampling = fencekit.RareSampling
+	recorded.Trials = 20_000
+	recorded.Params.Lease = 10 * time.Second
+	var ofFit, ofFile time.Duration
+	for b.Loop() {
+		ofFit += cputime.Measure(func() {
+			fitted := recorded
+			fitted.Params.Pause = dist.Must(recorded.Params.Pause.Fitted())
+			frame.Must(fencekit.Compare(b.Context(), fitted))
+		})
+		ofFile += cputime.Measure(func() { frame.Must(fencekit.Compare(b.Context(), recorded)) })
+	}
+	b.ReportMetric(float64(ofFit)/float64(ofFile), "x/file")
+}

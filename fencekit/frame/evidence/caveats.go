@@ -59,14 +59,17 @@ func CaveatNotes(caveats ...Caveat) (notes []frame.Note) {
 	return notes
 }
 
-// RemedyOf returns the remedy of the first caveat of a kind among the notes of a cell, or "".
-func RemedyOf(notes []frame.Note, kind string) string {
-	for _, fact := range OfKind(notes, kind) {
-		if remedies := OfKind(notes, remedyFor+fact.Text); remedies != nil {
-			return remedies[0].Text
-		}
+// CaveatOf returns the first caveat of a kind among the notes of a cell. It is zero if there is none.
+func CaveatOf(notes []frame.Note, kind string) Caveat {
+	facts := OfKind(notes, kind)
+	if facts == nil {
+		return Caveat{}
 	}
-	return ""
+	c := Caveat{Fact: facts[0].Text, Kind: kind, Size: facts[0].Value}
+	if remedies := OfKind(notes, remedyFor+c.Fact); remedies != nil {
+		c.Remedy = remedies[0].Text
+	}
+	return c
 }
 
 // AssumptionNotes returns the notes for what a model assumes. The first line of a text goes into captions, and the rest

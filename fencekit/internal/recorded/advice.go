@@ -6,6 +6,7 @@ import (
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/internal/durationtable"
 	"fence/fencekit/interval"
+	"fence/internal/arith"
 	"fence/internal/input/filename"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
@@ -15,38 +16,46 @@ import (
 
 const recordLonger = "record for longer"
 
-// TooShort returns the caveat of a cell whose interval is wide because of the recordings.
+// TooShort returns the caveat of a cell whose interval is wide because of the recordings. Its size is about the factor
+// by which they widen it, so that a table names only the worst recording.
 func (c Cell) TooShort() evidence.Caveat {
-	caveat := evidence.Caveat{
-		Kind:   evidence.ShortRecording,
-		Fact:   "the intervals are wide because the recording is short, and more trials would hardly narrow them",
-		Remedy: c.remedy,
-	}
+	caveat := c.blame
 	if c.plan != nil {
-		caveat.Remedy = c.plan.remedyFor(c)
+		caveat = c.plan.blame(c)
 	}
-	if caveat.Remedy == "" {
-		caveat.Remedy = recordLonger
+	if caveat.Fact == "" {
+		caveat = blaming("a recording", recordLonger)
+	}
+	const most = 1e6
+	low, high := c.Limits()
+	caveat.Size = most
+	if factor := (high - low) / (c.High - c.Low); factor < most {
+		caveat.Size = arith.RoundUp(max(1, factor), 1)
 	}
 	return caveat
 }
 
-// remedyFor names the recording that widens a cell's interval most, and says what to do about it.
-func (p *Plan) remedyFor(c Cell) string {
+func blaming(recording, remedy string) evidence.Caveat {
+	return evidence.Caveat{Kind: evidence.ShortRecording, Remedy: remedy,
+		Fact: "some intervals are wide because " + recording + " is short, and more trials would hardly narrow them"}
+}
+
+// blame names the recording that widens a cell's interval most, and says what to do about it.
+func (p *Plan) blame(c Cell) evidence.Caveat {
 	widest, distance := p.widestIn(c)
-	z := interval.Normal(level)
-	ofSections := float64(z * math.Sqrt(c.variance(c.varianceOverTrials())))
+	ofSections := float64(interval.Normal(level) * math.Sqrt(c.variance(c.varianceOverTrials())))
 	if ofSections > distance && len(p.recordings) > 1 { // a section cuts all recordings at once
 		names := sliceutil.Distinct(sliceutil.Map(p.recordings, Use.name))
-		return "at least one of " + textutil.Few(names, 3, "and") + " is too short, so " + recordLonger
+		return blaming(textutil.Few(names, 3, "or"), recordLonger)
 	}
-	remedy := widest.name() + " is too short, so " + recordLonger
 	// A fit says little about an event that the recording has seen a few dozen times.
 	const mostSections = 3
-	if widest.Share > 0 && !widest.IsFitted() && ofSections < mostSections*distance && widest.CanBeFitted() {
-		remedy += ", or use " + filename.AsFit(durationtable.FileText(widest.name(), widest.Column))
+	isRare := widest.Share > 0 && ofSections < mostSections*distance
+	if !isRare || widest.IsFitted() || !widest.CanBeFitted() {
+		return blaming(widest.name(), recordLonger)
 	}
-	return remedy
+	fit := filename.AsFit(durationtable.FileText(widest.name(), widest.Column))
+	return blaming(widest.name(), recordLonger+", or use "+fit)
 }
 
 // widestIn returns the recording whose probes or fit move a limit of the cell farthest, and that distance.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/interval"
 	"fence/internal/sliceutil"
 )
@@ -25,8 +26,8 @@ type Cell struct {
 	fit      *fitRuns  // nil unless a recording is fitted
 
 	// One of these tells [Cell.TooShort] which recording to name.
-	plan   *Plan
-	remedy string
+	plan  *Plan
+	blame evidence.Caveat
 }
 
 // Measure completes a cell that rests on some trials, given its estimate in each run of the plan. The estimate of a
@@ -185,7 +186,7 @@ func (c Cell) Minus(baseline Cell, low, high float64) (Cell, bool) {
 		return c, false
 	}
 	d := Cell{Value: c.Value - baseline.Value, Low: low, High: high, Least: math.Inf(-1), Most: math.Inf(1),
-		noise: min(c.noise, baseline.noise), remedy: cmp.Or(c.remedy, baseline.remedy)}
+		noise: min(c.noise, baseline.noise), blame: cmp.Or(c.blame, baseline.blame)}
 	d.sections = subtracted(c.sections, baseline.sections)
 	d.effects = subtracted(c.effects, baseline.effects)
 	d.fit = c.fit.minus(baseline.fit, d)

@@ -83,7 +83,7 @@ func read(notes []frame.Note, high float64) (Cell, bool) {
 		c := Cell{Value: x[0], Low: x[1], High: x[2], Least: x[3], Most: x[4], noise: x[5],
 			sections: runs[:sections], effects: runs[sections:]}
 		c.fit = fitRunsOf(parseFields(ofFit))
-		c.remedy = evidence.RemedyOf(notes, evidence.ShortRecording)
+		c.blame = evidence.CaveatOf(notes, evidence.ShortRecording)
 		return c, hasFit == (c.fit != nil)
 	}
 	return Cell{}, false
