@@ -36,7 +36,8 @@ func fullHelpScreen(cmd *cobra.Command) *document.Brief {
 	if cmd.Flags().Lookup("pause-p") != nil {
 		b.Body = append(b.Body, document.Sentences("A TIME is written as 250ms, 2min or 30d. A DIST is a time or a "+
 			"distribution: uniform(1s,17s), exp(18s), lognormal(20ms,1.2), mix(0.15:1s,0.85:5ms), "+
-			"or file(pauses.csv) for a recording. docs/reference/choosing-a-lease.md lists the file formats."))
+			"file(pauses.csv) for a recording, or fit(pauses.csv) for one with a fitted tail. "+
+			"docs/reference/choosing-a-lease.md lists the file formats."))
 	}
 	return b
 }

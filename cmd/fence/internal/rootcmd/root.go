@@ -34,9 +34,10 @@ between postures are not due to chance.
 Durations are written as 250ms, 2min or 30d. Distributions are written as 5ms, uniform(1s,17s), exp(18s),
 lognormal(20ms,1.2), pareto(20ms,2.5), weibull(20ms,0.7), mix(0.15:uniform(50ms,540ms),0.85:uniform(5ms,40ms)) or
 file(pauses.csv). The last form reads durations from a CSV file. To choose the column, write
-file(pauses.csv,pause_ms). Logs of the JVM, Go, jHiccup and ping can be read directly: file(gc.log). A clock step
-sets the clock back. For forward steps, wrap the distribution in forward(...). To use the steps in a chrony or ntpd
-log, write file(chrony.log). Each of those steps goes forward or back, as it did in the log.`
+file(pauses.csv,pause_ms). Logs of the JVM, Go, jHiccup and ping can be read directly: file(gc.log). For events that
+are rarer than any in the file, fit(gc.log) continues it with a fitted tail. A clock step sets the clock back. For
+forward steps, wrap the distribution in forward(...). To use the steps in a chrony or ntpd log, write
+file(chrony.log). Each of those steps goes forward or back, as it did in the log.`
 
 func init() { cobra.EnableCommandSorting = false } // help lists the commands in the order in which they are added
 
