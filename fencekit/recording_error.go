@@ -286,9 +286,15 @@ func (e *Experiment) withDriftRecordings(ctx context.Context, f frame.Frame, kin
 		func(_ frame.Column, i int) bool { return uses[of[i].combination] != nil })
 }
 
-// ListRecorded returns what each recording holds that the trials draw from, such as "pause".
-func ListRecorded(p *lease.Params) []string {
-	return sliceutil.Map(listRecordings(p), func(u recorded.Use) string { return u.Noun })
+// ListRecorded returns what each recording holds that the trials draw from, such as "pause". It leaves out those with a
+// fitted tail, since the trials go beyond them.
+func ListRecorded(p *lease.Params) (nouns []string) {
+	for _, u := range listRecordings(p) {
+		if !u.IsFitted() {
+			nouns = append(nouns, u.Noun)
+		}
+	}
+	return nouns
 }
 
 // probedHolds is the share of a probe's holds that get an added value.

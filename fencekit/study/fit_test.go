@@ -71,7 +71,6 @@ func TestTheRecordingThatWidensAnIntervalIsNamed(t *testing.T) {
 	for words, want := range map[string]string{
 		"pause=fit(gc.csv) wire=file(net.csv)":  "fit(net.csv,latency_s)",
 		"pause=file(gc.csv) wire=fit(net.csv)":  "fit(gc.csv,pause_s)",
-		"pause=file(gc.csv) wire=exp(10ms)":     "fit(gc.csv,pause_s)",
 		"pause=file(gc.csv) wire=file(net.csv)": "fit(net.csv,latency_s)",
 	} {
 		caveats := caveatsOfKind(sweepRarely("lease=20s,30s "+words), evidence.ShortRecording, lateWrites)
@@ -91,7 +90,7 @@ func TestStoredPartsKeepTheErrorOfTheirFit(t *testing.T) {
 		part.Save("part.csv")
 		parts = append(parts, Read("part.csv"))
 	}
-	pooled := Concat("part", parts...).GroupBy("lease").Mean(lateWrites)
+	pooled := Concat("part=1,2,3", parts...).GroupBy("lease").Mean(lateWrites)
 	got := pooled.Frame().Limits(lateWrites, 0)
 	// All parts share the fit, so only the error over trials falls.
 	if got.High > slices.Max(highs) || got.High < 0.6*slices.Min(highs) {

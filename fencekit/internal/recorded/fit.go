@@ -199,9 +199,16 @@ func (c Cell) priceNotes(high float64, in frame.Column) []frame.Note {
 	}
 	price := assumption
 	price.Size = ratetext.RoundUp(without / high)
-	price.Fact += "; without the fit, the upper limit of " + ratetext.Number(high) + " for " + in.Heading().Words +
-		" would be " + ratetext.Number(without)
+	price.Fact += "; without the fit, the upper limit of " + formatLimit(high) + " for " + in.Heading().Words +
+		" would be " + formatLimit(without)
 	return evidence.CaveatNotes(price)
+}
+
+func formatLimit(x float64) string {
+	if x < 0.001 {
+		return ratetext.Scientific(x)
+	}
+	return ratetext.Number(x)
 }
 
 // IsPrice reports whether a note has the numbers of one cell without its fit, and so must not be copied to a cell in

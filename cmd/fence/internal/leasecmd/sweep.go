@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -126,7 +127,7 @@ func (s shown) write(m *model, e *fencekit.Experiment, f frame.Frame, err error)
 	if whole && s.heat != nil && cli.IsPicture(o.Format()) && !isRare(e) && m.heatColumn() == "" {
 		s.heat.Column = screens.GridMeasure(f, s.setup(m, e, f))
 	}
-	f = o.TakeCaveats(f, s.measures(m)...)
+	f = o.TakeCaveats(f, s.measures(m, f)...)
 	if isRare(e) {
 		return s.writeRare(m, e, f, err)
 	}
@@ -162,7 +163,7 @@ func (s shown) write(m *model, e *fencekit.Experiment, f frame.Frame, err error)
 }
 
 // measures returns the columns that a picture, map or screen shows in place of the usual ones, or nil.
-func (s shown) measures(m *model) []string {
+func (s shown) measures(m *model, f frame.Frame) []string {
 	isPicture := cli.IsPicture(m.out.Format())
 	switch {
 	case s.heat != nil && (m.heatColumn() != "" || isPicture || s.heat.alone):
@@ -170,6 +171,9 @@ func (s shown) measures(m *model) []string {
 	case isPicture && m.flags.Changed("per"):
 		unit := m.flags.Lookup("per").Value.String()
 		return []string{"unlocked_applied_per_" + unit, "work_destroyed_per_" + unit}
+	case fencekit.HasRareRates(f) && evidence.HasPace(f): // the answer is per year
+		isPerWrite := func(column string) bool { return strings.HasSuffix(column, "_per_write") }
+		return slices.DeleteFunc(f.Shown(), isPerWrite)
 	}
 	return nil
 }
