@@ -90,7 +90,7 @@ func TestStoredPartsKeepTheErrorOfTheirFit(t *testing.T) {
 		part.Save("part.csv")
 		parts = append(parts, Read("part.csv"))
 	}
-	pooled := Concat("part=1,2,3", parts...).GroupBy("lease").Mean(lateWrites)
+	pooled := Concat("part=1,2,3", parts...).GroupBy().Mean(lateWrites)
 	got := pooled.Frame().Limits(lateWrites, 0)
 	// All parts share the fit, so only the error over trials falls.
 	if got.High > slices.Max(highs) || got.High < 0.6*slices.Min(highs) {
