@@ -36,6 +36,9 @@ func (t *sheet) duration(at int, text string) (time.Duration, error) {
 	if len(text) > longest {
 		return 0, fmt.Errorf("%q is not a duration", textfile.Clip(text))
 	}
+	if text == "" {
+		return 0, errors.New("the cell is empty; fill in the duration, or delete the row if nothing happened then")
+	}
 	number, unit := table.CutUnit(text)
 	number, err := t.rows.Number(at, number)
 	if err != nil {

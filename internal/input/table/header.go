@@ -114,6 +114,9 @@ func (t *Reader) header() (err error) {
 		s.Header = t.Header.texts()
 		t.passQuoted(t.Header)
 	}
+	if err := t.checkUnitRow(sample); err != nil {
+		return err
+	}
 	for at, name := range s.Header {
 		c, used := column{at: at}, name != "" || len(sample) == 0
 		for _, row := range sample {

@@ -20,6 +20,8 @@ type column struct {
 	figures, words int     // cells that are numbers or times, and other cells that are not empty
 	values         int     // numbers and amounts
 	sum, part      float64 // of all numbers, and of those since the last row of totals
+	first          float64 // the first number
+	varies         bool    // some number differs from it
 }
 
 func (c *column) onlyFigures() bool { return c.figures > 0 && c.words == 0 }
@@ -33,6 +35,9 @@ func (t *Reader) next(row *Row, gap bool) (isData bool, err error) {
 		return false, t.comment()
 	}
 	if err != nil {
+		return false, err
+	}
+	if err := t.checkCodeFence(*row); err != nil {
 		return false, err
 	}
 	if !s.Exact && s.err != nil && t.isFooter(*row) {

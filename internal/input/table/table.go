@@ -39,6 +39,7 @@ type Options struct {
 	KeepBlanks bool   // blanks around a cell belong to it, unless the names are padded too
 	KeepRows   bool   // in doubt, a row as wide as the header is data: it may be empty, or have only a first cell
 	KeepMarked bool   // so is one that begins with #, such as #812
+	KeepTotals bool   // so is a row of totals
 	Foreign    bool   // sets Reader.Foreign, whatever the layout
 	Exact      bool   // nothing is assumed: the first row is the header, and all others are data
 	Preamble   bool   // with Exact, lines above the header that begin with "# " are skipped
@@ -131,6 +132,9 @@ type Reader struct {
 	remarks        []remark
 	passed         [][]Suspect // single lines that were left out, and the lines of each row that has several
 
+	hasRowCalledSum bool   // some row of data is called total or the like
+	ambiguous       *Error // ends the reading, unless more data follow; see watchLastRow
+
 	empty     []string // see noCells
 	timedRows int      // of the first timeSample rows, those that begin with a time
 
@@ -170,6 +174,8 @@ func (t *Reader) Rows() iter.Seq2[Row, error] {
 		}
 		if err := t.in.failed(); err != nil {
 			yield(Row{}, err)
+		} else if t.ambiguous != nil {
+			yield(Row{}, t.ambiguous)
 		}
 	}
 }

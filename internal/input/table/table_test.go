@@ -32,6 +32,19 @@ func read(r io.Reader, o Options) (cells, remarks string) {
 
 const plain = "n|d_ms / 1|12 / 2|13"
 
+const codeFence = "``` is a Markdown code fence; keep only the table between the fences"
+
+func ambiguous(line int, text string) string {
+	return fmt.Sprintf("line %d, column 1: %q is labelled as a total, but its numbers do not show that it sums the "+
+		"rows above; if it is a total, delete the line, and if it is data, move it up to just below the header",
+		line, text)
+}
+
+func unitRow(text, example string) string {
+	return fmt.Sprintf("line 2, column 1: %q is a row of units; delete it, and write each unit in the name of its "+
+		"column, as in %q", text, example)
+}
+
 // layouts have what is read, a part of the remarks, and what is read with KeepRows if that differs.
 var layouts = []struct{ text, want, remark, kept string }{
 	{"n,d_ms\n1,12\n2,13\n", plain, "", ""},
@@ -57,7 +70,7 @@ var layouts = []struct{ text, want, remark, kept string }{
 	{"Pauses\nHost,a\nCores,4\n\nn,x,d_ms\n1,a,12\n", "n|x|d_ms / 1|a|12", "as a title (and 2 more)", ""},
 	{"Pauses\nHost,a\nn,x,d_ms\n1,a,12\n", "n|x|d_ms / 1|a|12", "as a title", ""},
 	{"Pauses\nd_ms\n12\n", "d_ms / 12", "as a title", "Pauses / d_ms / 12"},
-	{"pause,uptime\ns,ms\n1,2\n", "pause|uptime / s|ms / 1|2", "", ""},
+	{"pause,uptime\ns,ms\n1,2\n", unitRow("s,ms", "pause (s)"), "", "pause|uptime / s|ms / 1|2"},
 	{"a,b\nx,NA\ny,2\n", "a|b / x|NA / y|2", "", ""},
 	{"a,b\n1,2,3\n4,5,6\n", "line 2, column 1: 3 fields, the header has 2", "", ""},
 	{"a,\" \"\nx,y\nz,1\n", "a|  / x|y / z|1", "", ""},
@@ -70,11 +83,23 @@ var layouts = []struct{ text, want, remark, kept string }{
 	{"n,d_ms\n1,12\n2,13\nTotal,25\n", plain, "left out as a row of totals", ""},
 	{"n,d_ms\r\n1,12\r\n2,13\r\nTotal,25\r\nMax,13\r\n", plain, "totals (and 1 more)", ""},
 	{"s;d\nShell;2\nTotal;2\nBP;5\n", "s|d / Shell|2 / Total|2 / BP|5", "is kept", ""},
-	{"s;d\na;0\nb;0\ntotal;0\n", "s|d / a|0 / b|0 / total|0", "is kept", ""},
+	{"s;d\na;0\nb;0\ntotal;0\n", ambiguous(4, "total;0"), "", "s|d / a|0 / b|0 / total|0"},
 	{"n,d_ms\n1,12\n2,13\n,25\n", plain + " / |25", "may be a row of totals", ""},
 	{"s,d\na,1\nb,3\nSum:,4\nMax,3\n", "s|d / a|1 / b|3", "totals (and 1 more)", ""},
 	{"s;d\na;1,250\nb;1,500\nSumme;2,750\n", "s|d / a|1.250 / b|1.500", "left out as a row of totals", ""},
-	{"s,n,d\na,1,5\nb,2,6\ntotal,3,7\n", "s|n|d / a|1|5 / b|2|6 / total|3|7", "is kept", ""},
+	{"s,n,d\na,1,5\nb,2,6\ntotal,3,7\n", ambiguous(4, "total,3,7"), "", "s|n|d / a|1|5 / b|2|6 / total|3|7"},
+	{"s,n,d\na,3,4\nb,3,8\ntotal,3,12\n", ambiguous(4, "total,3,12"), "", "s|n|d / a|3|4 / b|3|8 / total|3|12"},
+	{"s,n,d\na,2,4\nb,4,8\ntotal,3,12\n", "s|n|d / a|2|4 / b|4|8", "left out as a row of totals", ""},
+	{"s,d\na,1\nb,2\nGrand Total,9\nMax,2\n", ambiguous(4, "Grand Total,9"), "",
+		"s|d / a|1 / b|2 / Grand Total|9 / Max|2"},
+	{"s,d\na,1\nb,2\nGrand Rapids,3\n", "s|d / a|1 / b|2 / Grand Rapids|3", "", ""},
+	{"s,d\ntotal,5\na,1\ntotal,9\n", "s|d / total|5 / a|1 / total|9", "is kept", ""},
+	{"s,t,d\na,12:00,1\ntotal,12:01,9\n", "s|t|d / a|12:00|1 / total|12:01|9", "is kept", ""},
+	// Lines that do not belong in a table.
+	{"```csv\nn,d_ms\n1,12\n```\n", "line 4, column 1: " + codeFence, "", ""},
+	{"s,d\na,\"x\n```\n\"\n", "s|d / a|x\n```\n", "", ""},
+	{"s,d\n,(ms)\na,1\n", unitRow(",(ms)", "d (ms)"), "", "s|d / |(ms) / a|1"},
+	{"s,d\nb,ms\na,1\n", "s|d / b|ms / a|1", "", ""},
 	{"s,d\nEva,1\nMax,1\n", "s|d / Eva|1 / Max|1", "is kept", ""},
 	{"# n  d_ms\n1 12 \n  2\t13\n", plain, "separated by blanks", "# n  d_ms / 1 12  /   2\t13"},
 	{"s,d\na,1\nSource: lab,\n", "s|d / a|1", "as a footer", "s|d / a|1 / Source: lab|"},

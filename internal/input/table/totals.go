@@ -2,11 +2,14 @@ package table
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
+
+	"fence/internal/input/textfile"
 )
 
 // isData tells data from a repeated header and from totals.
@@ -15,13 +18,15 @@ func (t *Reader) isData(row Row) bool {
 		t.note(row, "repeats the header and is left out")
 		return false
 	}
-	if t.summed = t.isTotals(row); t.summed {
+	label := row.label()
+	if t.summed = !t.in.KeepTotals && t.isTotals(row, label); t.summed {
 		t.note(row, "is left out as a row of totals")
 		for i := range t.tally() {
 			t.columns[i].part = 0
 		}
 		return false
 	}
+	t.watchLastRow(row, label)
 	if t.rows < timeSample && !row.wraps && timeOfDay.MatchString(row.Cells[0].Text) {
 		t.timedRows++
 	}
@@ -61,7 +66,12 @@ func (t *Reader) count(c *column, cell Cell) {
 	c.values++
 	if !math.IsNaN(c.sum) {
 		x := t.value(c, cell.Text)
-		c.sum, c.part = c.sum+x, c.part+x
+		c.sum += x
+		c.part += x
+		if c.values == 1 {
+			c.first = x
+		}
+		c.varies = c.varies || x != c.first
 	}
 }
 
@@ -79,13 +89,43 @@ func (t *Reader) repeatsHeader(row Row) bool {
 		slices.ContainsFunc(t.tally(), func(c column) bool { return c.onlyFigures() })
 }
 
+// watchLastRow prepares the error for a table that ends in a row of data with the label of a sum. Keeping that row may
+// count everything twice, and dropping it may lose a setting such as total order.
+func (t *Reader) watchLastRow(row Row, label int) {
+	if label == noLabel {
+		t.ambiguous = nil
+	}
+	if label != sumLabel {
+		return // an average may follow the total
+	}
+	isUsualName := t.hasRowCalledSum
+	t.hasRowCalledSum = true
+	t.ambiguous = nil
+	hasTime := slices.ContainsFunc(row.Cells, func(c Cell) bool { return c.figure() && !c.numeric() })
+	hasAmount := slices.ContainsFunc(row.Cells, func(c Cell) bool { return c.numeric() || IsNumber(withoutUnit(c.Text)) })
+	if t.in.KeepRows || t.in.KeepTotals || t.rows == 0 || isUsualName || hasTime || !hasAmount {
+		return
+	}
+	t.ambiguous = &Error{Line: row.Line, Column: 1, Reason: fmt.Sprintf("%q is labelled as a total, but its numbers "+
+		"do not show that it sums the rows above; if it is a total, delete the line, and if it is data, move it up "+
+		"to just below the header", textfile.Clip(strings.TrimSpace(row.text)))}
+}
+
+// label returns what the first filled cell of a row says of its numbers.
+func (r Row) label() int {
+	at := r.first()
+	if at < 0 {
+		return noLabel
+	}
+	return labelOf(r.Cells[at].Text)
+}
+
 // isTotals reports whether a row sums up those above it. Its label is not enough, since a service may be called total.
-func (t *Reader) isTotals(row Row) bool {
+func (t *Reader) isTotals(row Row, label int) bool {
 	at := row.first()
 	if at < 0 || t.rows == 0 || at == 0 && row.Cells[0].figure() {
 		return false
 	}
-	label := labelOf(row.Cells[at].Text)
 	if label == noLabel && (at == 0 || t.lacksFirstCell) { // only the first row without a first cell is suspect
 		return false
 	}
@@ -121,10 +161,12 @@ func (t *Reader) addsUp(row Row, label int) (proved bool) {
 		near := func(y float64) bool { return math.Abs(x-y) <= 0.005*math.Abs(y) } // cells are saved as they are shown, rounded
 		isSum := (label == sumLabel || label == noLabel) && (near(c.sum) || near(c.part))
 		isMean := near(c.sum / float64(c.values))
+		// A row of totals may have an average, but a column with one value is more likely a setting.
+		isAverage := isMean && c.varies || strings.HasSuffix(cell.Text, "%")
 		switch {
 		case isSum, label == meanLabel && isMean:
 			proved = proved || x != 0
-		case label == sumLabel && t.rows > 1 && (isMean || strings.HasSuffix(cell.Text, "%")): // these do not add up
+		case label == sumLabel && t.rows > 1 && isAverage:
 		case i != at && cell.filled() && !IsGap(cell.Text):
 			return false
 		}
@@ -162,16 +204,19 @@ const (
 
 // labelOf goes by the first word of a cell.
 func labelOf(text string) int {
+	word := text
 	for i := range len(text) {
 		if b := text[i]; b == ' ' || b == ':' || b == '(' {
-			text = text[:i]
+			word = text[:i]
 			break
 		} else if b < 'A' {
 			return noLabel
 		}
 	}
-	switch strings.ToLower(text) {
-	case "total", "totals", "subtotal", "grand", "sum", "overall",
+	switch strings.ToLower(word) {
+	case "grand": // as in Grand Total, but not in Grand Rapids
+		return labelOf(strings.TrimSpace(text[len(word):]))
+	case "total", "totals", "subtotal", "sum", "overall",
 		"summe", "gesamt", "gesamtergebnis", "ergebnis", "somme", "totale", "totaal", "suma", "итого", "合计", "合計":
 		return sumLabel
 	case "average", "avg", "mean", "mittelwert":

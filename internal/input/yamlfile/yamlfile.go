@@ -22,6 +22,8 @@ import (
 var (
 	tabIndent = lazyregexp.New(`(?m)^ *\t[ \t]*[^\s#]`)
 	jsonStart = lazyregexp.New(`\A\s*\{\s*"`)
+	// slashComment is a comment as JavaScript and some editors of JSON have it.
+	slashComment = lazyregexp.New(`(?m)^[ \t]*/[/*]`)
 	// pastedBlanks are no-break spaces where YAML needs blanks. Elsewhere they are a part of the user's text.
 	pastedBlanks = lazyregexp.New(`(?m)^[ \x{a0}-]*(?:\w+:[ \x{a0}]+)?`)
 )
@@ -74,6 +76,9 @@ func explain(text string, err error) error {
 	}
 	if at := strings.Index("\n"+text, "\n```"); at >= 0 {
 		return fmt.Errorf("line %d: ``` is a Markdown code fence; keep only the YAML between the fences", line(at))
+	}
+	if at := slashComment.FindStringIndex(text); at != nil {
+		return fmt.Errorf("line %d: neither JSON nor YAML has comments with // or /*; delete the comment", line(at[0]))
 	}
 	if strings.Contains(said, "mapping values are not allowed") {
 		said += "; text that contains a colon must be quoted, and keys at the same level must have the same indentation"

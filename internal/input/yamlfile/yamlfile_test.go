@@ -12,7 +12,7 @@ import (
 
 func ExampleRead() {
 	for _, text := range []string{"a:\n\u00a0\u00a0b:\u00a0c\u00a0d\n---\n", "a:\n\tb: c\n", "a:\n  b: \xe4\n", "a: 1\n---\n---\nb: 2\n", "# a\n",
-		"```yaml\na: 1\n```\n"} {
+		"```yaml\na: 1\n```\n", "// exported today\n{\"a\": 1}"} {
 		top, err := yamlfile.Read(strings.NewReader(text), 100, "a")
 		if err != nil {
 			fmt.Println(err)
@@ -27,6 +27,7 @@ func ExampleRead() {
 	// line 3: a second YAML document begins; the file must have only one
 	// the file is empty; must have a
 	// line 1: ``` is a Markdown code fence; keep only the YAML between the fences
+	// line 1: neither JSON nor YAML has comments with // or /*; delete the comment
 }
 
 func TestBrokenJSONGetsAnErrorAboutJSON(t *testing.T) {
