@@ -23,8 +23,17 @@ import (
 // If m is the only unit, it means minutes only in a column whose name is that of a time.
 //
 // It is an error if the cells differ in their unit, or if there are as many different numbers as other words, and at
-// least two. Such a column has no order. The error names a cell to correct.
+// least two. The error names a cell to correct. Identifiers, as [Frame.Sort] describes them, stay text instead.
 func (c Column) Numbers() (Column, error) {
+	numbers, err := c.parseNumbers()
+	if err != nil && c.holdsIdentifiers() {
+		return c, nil
+	}
+	return numbers, err
+}
+
+// parseNumbers is like Numbers, but does not know identifiers.
+func (c Column) parseNumbers() (Column, error) {
 	t, isText := c.data.(texts)
 	isNumber := func(word string) bool {
 		_, ok := parseAmount(word)

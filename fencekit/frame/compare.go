@@ -3,6 +3,7 @@ package frame
 import (
 	"cmp"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -129,7 +130,10 @@ func (c Column) meetsText(wanted signs, value string) ([]bool, error) {
 		return nil, err
 	} else if wanted[0] || wanted[2] {
 		numbers, err := c.Numbers()
-		if err = cmp.Or(err, c.checkStrayWords()); err != nil {
+		if err = cmp.Or(err, c.checkStrayWords()); err != nil && !c.holdsIdentifiers() {
+			if keep, areSizes := c.meetsSize(wanted, value); areSizes {
+				return keep, nil
+			}
 			return nil, err
 		}
 		isOther := func(word string) bool { return strings.Trim(word, "0123456789") != "" }
@@ -141,6 +145,9 @@ func (c Column) meetsText(wanted signs, value string) ([]bool, error) {
 				err = fmt.Errorf("%q: must be a duration with its unit, such as 250ms", value)
 			}
 			if err != nil {
+				if keep, areSizes := c.meetsSize(wanted, value); areSizes { // the value has another prefix
+					return keep, nil
+				}
 				return nil, err
 			}
 			return numbers.Meets(wanted.operator(), x)
@@ -177,24 +184,42 @@ func (c Column) comparable() (Column, error) {
 	if keys.Kind() != String {
 		return keys, nil
 	}
+	keys, err = c.comparableText(err)
+	switch {
+	case err == nil:
+		return keys, nil
+	case c.holdsIdentifiers():
+		return c.ranksOfBytes(), nil
+	}
+	if _, isStray := errors.AsType[*StrayError](err); isStray {
+		err = withIdentifierAdvice(err)
+	}
+	return c, err
+}
+
+// comparableText is comparable for a text column without [Column.meanings]. notTimes is the reason for that.
+func (c Column) comparableText(notTimes error) (Column, error) {
 	if err := c.checkStrayWords(); err != nil {
 		return c, err
 	}
 	if _, hasWords := c.data.(texts).find(func(word string) bool { return !isTime(word) }); !hasWords {
-		if isAmbiguous(err) {
+		if isAmbiguous(notTimes) {
 			return c.keysInAnyOrder()
 		}
-		return c, fmt.Errorf("column %q: %w", c.Name, cmp.Or(err, errUnlikeTimes))
+		return c, fmt.Errorf("column %q: %w", c.Name, cmp.Or(notTimes, errUnlikeTimes))
 	}
 	numbers, err := c.Numbers()
 	if err != nil {
-		return c, err
+		var areSizes bool
+		if numbers, areSizes = c.sizes(); !areSizes {
+			return c, err
+		}
 	}
 	if numbers.Kind() == String {
 		return c.ranksOfBytes(), nil
 	}
 	value := func(row int) float64 { return numbers.Float(row) }
-	keys = c.ranksOfRows(func(a, b int) int { // 007 and 7 may be two names
+	keys := c.ranksOfRows(func(a, b int) int { // 007 and 7 may be two names
 		return cmp.Or(cmp.Compare(value(a), value(b)), strings.Compare(c.Text(a), c.Text(b)))
 	})
 	return keys.WithMissing(numbers.missing), nil

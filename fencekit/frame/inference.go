@@ -67,7 +67,9 @@ func (in inference) column(cells *textCells) (_ Column, remark string) {
 		text = text.withGapsAmongValues()
 	}
 	if _, err := text.Numbers(); err != nil && (refusal == nil || refusal == errLossy) {
-		refusal = errors.New(err.(*StrayError).Reason)
+		if _, areSizes := text.sizes(); !areSizes {
+			refusal = errors.New(err.(*StrayError).Reason)
+		}
 	}
 	if refusal != nil {
 		remark = fmt.Sprintf("column %s is read as text: %v", quoted(in.name), refusal)
