@@ -72,7 +72,8 @@ func (c Column) IsRenamedData() bool {
 	return named == "" && (c.Role().Kind == "" || c.Role().Kind == RoleObserved)
 }
 
-// ReadableHeading is like ChosenHeading. If no unit is chosen, a duration is in seconds if a value reaches one second.
+// ReadableHeading is like ChosenHeading. If no unit is chosen, a duration is in seconds if a value reaches one second,
+// and a setting is in microseconds if none reaches one millisecond.
 func (c Column) ReadableHeading() Heading {
 	h, isChosen := c.ChosenHeading()
 	own := c.TimeUnit()
@@ -82,10 +83,27 @@ func (c Column) ReadableHeading() Heading {
 		return h
 	case slices.ContainsFunc(c.Floats(), isLong):
 		return h.In("s")
+	case c.isSettingBelow(time.Millisecond):
+		return h.In("µs")
 	case own > time.Millisecond:
 		return h.In("ms")
 	}
 	return h
+}
+
+// isSettingBelow reports whether a column holds a parameter or a found value that is always shorter than limit, but
+// not always 0.
+func (c Column) isSettingBelow(limit time.Duration) bool {
+	if c.role.Kind != RoleParameter && c.role.Kind != RoleFound {
+		return false
+	}
+	longest := 0.0
+	for _, x := range c.Floats() {
+		if math.Abs(x) > longest { // never for NaN
+			longest = math.Abs(x)
+		}
+	}
+	return longest > 0 && longest*float64(c.TimeUnit()) < float64(limit)
 }
 
 // In returns the heading of a duration in another unit.

@@ -28,8 +28,14 @@ func CutStatistic(words string) (statistic, measure string) {
 	return statistic, measure
 }
 
-// Bare returns the name of a column without its unit of time.
-func Bare(name string) string { return strings.TrimSuffix(strings.TrimSuffix(name, "_ms"), "_s") }
+// Bare returns the name of a column without its unit of time. A rate such as kops_per_s keeps its whole name.
+func Bare(name string) string {
+	bare := strings.TrimSuffix(strings.TrimSuffix(name, "_ms"), "_s")
+	if strings.HasSuffix(bare, "_per") {
+		return name
+	}
+	return bare
+}
 
 // Same reports whether two names are equal if hyphens and underscores are not distinguished.
 func Same(a, b string) bool { return len(a) == len(b) && Underscore(a) == Underscore(b) }

@@ -209,9 +209,12 @@ func (b *builder) settingCells(c frame.Column, label frame.Heading) []string {
 // Duration writes a duration as the cell of a parameter does.
 func Duration(d time.Duration) string { return withUnit(d.Seconds(), "s") }
 
-// withUnit writes a duration. Seconds become another unit where that is shorter and still exact.
+// withUnit writes a duration. It takes another unit where that is shorter and still exact.
 func withUnit(x float64, unit string) string {
+	us := x * colname.Factor(unit, "µs")
 	switch {
+	case 0 < us && us < 1000:
+		x, unit = us, "µs"
 	case unit != "s" || x <= 0:
 	case math.Mod(x, 3600) == 0:
 		x, unit = x/3600, "h"
