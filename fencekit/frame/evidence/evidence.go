@@ -80,6 +80,9 @@ const (
 	Joined     = "joined"      // a join has put the cell beside those of another table
 	Copied     = "copied"      // it copied the cell to all rows that agree in some columns; Text names one on each line
 	AsExact    = "as exact"    // Text says which joined values the limits of a derived cell treat as exact
+	OwnSummary = "own summary" // the cell summarises a group of the user's own rows, such as one run
+	Batched    = "batched"     // Text says that the limits are over batches of a time series
+	NoLimits   = "no limits"   // Text says why a derived cell has no limits
 	Percentage = "percentage"  // the cell was read from a text in the format Text, such as "0.00%"
 	Optimum    = "optimum"     // the limits of the value found span the values that may be the best
 	Exact      = "exact"       // the estimate is 0 by construction
