@@ -13,6 +13,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/locks"
 	"fence/fencekit/nb"
 	"fence/fencekit/recordings"
@@ -85,7 +86,7 @@ func TestAStrayWordAmongNumbersIsNamed(t *testing.T) {
 	refuses(t, `"timeout"`, func() { m.Sort("wait_ms") }, func() { m.Where("wait_ms", ">100") },
 		func() { m.GroupBy().Summarise(frame.Min("wait_ms")) }, func() { m.GroupBy().Summarise(frame.Max("wait_ms")) },
 		func() { m.GroupBy().Mean("wait_ms") }, func() { m.Floats("wait_ms") }, func() { m.Histogram("wait_ms") })
-	refuses(t, `"512MB"`, func() { m.Sort("size") })
+	refuses(t, `"512MB"`, func() { m.Floats("size") })
 	rest := m.Filter(func(r Record) bool { return r.String("wait_ms") != "timeout" })
 	wantColumn(t, rest.Sort("wait"), "site", "a", "d", "b")
 	wantColumn(t, rest.Where("wait", ">=200ms"), "site", "b", "d")
@@ -210,13 +211,100 @@ func TestJoinMatchesTheConstantSettingsOfASweep(t *testing.T) {
 		}
 	}
 	var named Table
-	said := printedBy(t, func() { named = s.Join(two.Where("lease", "5s"), "margin") })
+	refuses(t, "ambiguous", func() { s.Join(two.Where("lease", "5s"), "margin") })
+	said := printedBy(t, func() { named = s.Select("lease", "abort_pct").Join(two.Where("lease", "5s"), "margin") })
 	wantAll(t, "the notice", said, "abort_pct_right")
 	if got := slices.Concat(named.Floats("lease_s"),
 		named.Floats("abort_pct_right")); fmt.Sprint(got) != "[3 3 22 27]" {
 		t.Errorf("got %v in\n%v", got, named.Columns())
 	}
 	refuses(t, "no rows match", func() { s.Join(two.Where("lease", "5s")) })
+}
+
+func TestADefaultLeavesItsNameToAJoinedColumn(t *testing.T) {
+	s := Sweep("margin=0s,1s", "postures=check", "trials=20")
+	const text = "margin_s,writes,lease_ms\n0,1000,7000\n1,2000,7000\n"
+	refuses(t, "ambiguous", func() { s.Join(readText(t, text, "lease", "margin"), "margin") })
+	joined := s.Join(readText(t, text), "margin")
+	wantColumn(t, joined, "writes", "1000", "2000")
+	wantColumn(t, joined.Select("writes"), "writes", "1000", "2000")
+	// A picture repeats the trial as it was counted, whatever the joined columns are called.
+	caption := func(t Table) string { return t.Where("margin", "0s").Race("aborted").Figure().Caption }
+	if got, want := caption(joined), caption(s); got != want {
+		t.Errorf("got the race %q, want %q", got, want)
+	}
+}
+
+func TestAnAmbiguousTotalIsRefused(t *testing.T) {
+	const orders = "order,n,messages\nfifo,3,4\ncausal,3,8\ntotal,3,12\n"
+	pauses := writeFile(t, "p.csv", "host,pause_ms\na,3\nb,5\nTotal,12\n")
+	refuses(t, "labelled as a total",
+		func() { readText(t, orders) },
+		func() { readText(t, "site,errors\na,3\nb,\nc,5\nTotal,12\n") },
+		func() { Sweep("pause=file(" + pauses + ")") })
+	moved := readText(t, "order,n,messages\ntotal,3,12\nfifo,3,4\ncausal,3,8\n")
+	wantColumn(t, moved, "messages", "12", "4", "8")
+
+	path := filepath.Join(t.TempDir(), "orders.csv")
+	moved.Sort("messages").Save(path)
+	wantColumn(t, Read(path), "messages", "4", "8", "12")
+	nb.Check(os.WriteFile(path, []byte(strings.ReplaceAll(orders, ",", ";")), 0o666)) // as a spreadsheet saves it
+	wantColumn(t, Read(path), "messages", "4", "8", "12")
+}
+
+func TestSizesAndIdentifiersHaveAnOrder(t *testing.T) {
+	for _, c := range []struct{ name, sorted string }{
+		{"value", "0 512B 4KB 4KiB 1MB 2GB"},
+		{"value", "512 4K 1M"},
+		{"value", "900kB/s 9.5MB/s"},
+		{"build", "3f2a91c 4417e02 9012345"},
+		{"commit", "10 3f2 9"},
+		{"room id", "101 102 A7"},
+		{"code", "1234-11-2 5120-77-3 7732-18-5"},
+	} {
+		want := strings.Fields(c.sorted)
+		text := c.name + ",n\n"
+		for _, cell := range slices.Backward(want) {
+			text += cell + ",1\n"
+		}
+		m := readText(t, text)
+		wantColumn(t, m.Sort(c.name), c.name, want...)
+	}
+	sizes := readText(t, "value,n\n4KB,1\n1MB,2\nn/a,3\n512B,4\n")
+	wantColumn(t, sizes.Where("value", ">=4KB"), "n", "1", "2")
+	wantColumn(t, sizes.Sort("-value"), "n", "2", "1", "4", "3")
+	refuses(t, "holds text",
+		func() { sizes.GroupBy().Mean("value") }, // 4KB has two meanings
+		func() { readText(t, "value\n4MB\n8\n1KB\n").Sort("value") },
+		func() { readText(t, "value\n4MB\n8MHz\n").Sort("value") },
+		func() { readText(t, "value\n999999\n1000000\n12345a7\n").Sort("value") },
+		func() { readText(t, "messages_per_commit\n9\n10\n1O\n").Sort("messages_per_commit") })
+}
+
+func TestARateIsOfferedUnderItsWholeName(t *testing.T) {
+	refuses(t, "kops_per_s", func() { readText(t, "n,kops_per_s\n1,2\n").Select("throughput") })
+}
+
+func TestShortSettingsAreInMicroseconds(t *testing.T) {
+	m := FromStructs([]struct {
+		Lease time.Duration
+		X     int
+	}{{18 * time.Microsecond, 1}, {2 * time.Millisecond, 2}}, "lease")
+	wantAll(t, "the table", m.String(), "18 µs", "2 ms")
+	wantAll(t, "the parameters", m.Parameters().String(), "18 µs, 2 ms")
+}
+
+func TestDeriveSaysWhyItHasNoLimits(t *testing.T) {
+	m := readText(t, "a,b,c,d,e,f\n1,1,1,1,1,1\n3,3,3,3,3,3\n").GroupBy().Mean("a", "b", "c", "d", "e", "f")
+	sum := func(names ...string) func(Record) float64 {
+		return func(r Record) float64 { return sliceutil.SumOf(names, r.Float) }
+	}
+	six := m.Derive("all", sum("a", "b", "c", "d", "e", "f"))
+	if six.f.Has("all_high") || six.Select("all").notes(evidence.NoLimits) == nil {
+		t.Errorf("got\n%v", six)
+	}
+	steps := m.Derive("five", sum("a", "b", "c", "d", "e")).Derive("all", sum("five", "f"))
+	wantInterval(t, steps, "all", 6*m.Floats("a_low")[0], 6*m.Floats("a_high")[0])
 }
 
 func TestACaptionDescribesOnlyTheColumnsThatItShows(t *testing.T) {
