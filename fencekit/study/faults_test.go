@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"fence/fencekit"
 	"fence/fencekit/lease"
 	"fence/internal/testenv"
 )
@@ -113,5 +114,24 @@ func TestInvalidEditsAreRefused(t *testing.T) {
 		if !strings.HasPrefix(got, `study: Faults "f", seed 1: `) || !strings.Contains(got, want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
+	}
+}
+
+func TestReusedSchedulesLeaveTheEditsOwnSlicesAlone(t *testing.T) {
+	attempts := []lease.Attempt{{Think: time.Hour, Wires: []time.Duration{0}}}
+	pauses := []lease.Pause{{For: time.Second}}
+	m := With(Faults("own", func(s *lease.Schedule, r *rand.Rand) {
+		s.Clients[r.IntN(2)].Attempts = attempts
+		s.Clients[2].Attempts[r.IntN(3)].Pauses = pauses
+	}))
+	reused := m.workerFor(fencekit.New())
+	for seed := range uint64(20) {
+		got := reused.editedSchedule(seed).String()
+		if want := m.workerFor(fencekit.New()).editedSchedule(seed).String(); got != want {
+			t.Fatalf("seed %d: got %s, want %s", seed, got, want)
+		}
+	}
+	if attempts[0].Think != time.Hour || attempts[0].Work != 0 || pauses[0] != (lease.Pause{For: time.Second}) {
+		t.Errorf("the edit's slices became %v and %v", attempts, pauses)
 	}
 }
