@@ -154,6 +154,14 @@ var attachedUnit = lazyregexp.New(`^(\p{Sc}|%|[x×]|°\pL|[kKMGT]i?[Bb]?|[kKMGT]
 // anyUnit matches a unit behind a blank.
 var anyUnit = lazyregexp.New(`^(\p{Sc}|%|[\pL°]{1,8}(/\pL{1,6})?)$`)
 
+// hasValidUnit reports whether unit, the part of a text that is not its number, is empty or a unit.
+func hasValidUnit(text, unit string) bool {
+	if unit == "" || unit == "%" { // the most common ones need no pattern
+		return true
+	}
+	return attachedUnit.MatchString(unit) || strings.HasSuffix(text, " "+unit) && anyUnit.MatchString(unit)
+}
+
 func parseAmount(text string) (a amount, ok bool) {
 	a.value = math.NaN()
 	text = strings.TrimSpace(text)
@@ -162,7 +170,7 @@ func parseAmount(text string) (a amount, ok bool) {
 	}
 	number := strings.TrimRightFunc(text, func(r rune) bool { return r < '0' || r > '9' })
 	a.unit = strings.TrimSpace(text[len(number):])
-	if a.unit != "" || strings.Contains(text, " days ") {
+	if last, _ := utf8.DecodeLastRuneInString(text); unicode.IsLetter(last) || strings.Contains(text, " days ") {
 		if d, err := duration.ParseCell(text); err == nil {
 			return amount{milliseconds(d), unitOfDurations, d}, true
 		}
@@ -172,8 +180,7 @@ func parseAmount(text string) (a amount, ok bool) {
 		a.unit, number = string(r), number[:len(number)-len(unsigned)]+strings.TrimSpace(unsigned[size:])
 	}
 	plain, isNumber := table.Respell(number)
-	if !isNumber || a.unit != "" && !attachedUnit.MatchString(a.unit) &&
-		!(strings.HasSuffix(text, " "+a.unit) && anyUnit.MatchString(a.unit)) {
+	if !isNumber || !hasValidUnit(text, a.unit) {
 		return a, false
 	}
 	if x, err := strconv.ParseFloat(plain, 64); err == nil {

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unsafe"
 
 	"fence/internal/arith"
 	"fence/internal/input/duration"
@@ -119,7 +120,8 @@ func (c *textCells) cell(i int) string {
 
 func (c *textCells) all() string {
 	if c.text != nil {
-		c.whole, c.text = string(c.text), nil
+		c.whole = unsafe.String(unsafe.SliceData(c.text), len(c.text))
+		c.text = nil // so nothing can change the string
 	}
 	return c.whole
 }
@@ -154,7 +156,7 @@ func gathererOf(kind Kind) gatherer {
 	case Bool:
 		return &typedCells[bool]{parse: parseBool}
 	case Duration:
-		return &typedCells[time.Duration]{parse: parseDuration}
+		return &typedCells[time.Duration]{parse: newDurationParser()}
 	}
 	return &textCells{}
 }
@@ -275,7 +277,16 @@ func parseDecimal(text string) (x float64, ok bool) {
 	return float64(quotient|arith.One[uint64](remainder != 0)) * power, true
 }
 
+// parseShortInt is the fast path of parseInt.
+func parseShortInt(text string) (n int64, ok bool) {
+	n, scale, ok := table.Decimal(text)
+	return n, ok && scale == 1 && text[len(text)-1] != '.'
+}
+
 func parseInt(text string) (int64, error) {
+	if n, ok := parseShortInt(text); ok {
+		return n, nil
+	}
 	v, err := strconv.ParseInt(text, 10, 64)
 	switch {
 	case errors.Is(err, strconv.ErrRange):
@@ -304,6 +315,27 @@ func parseDuration(text string) (time.Duration, error) {
 	return v, nil
 }
 
+// newDurationParser returns a parseDuration that remembers its latest results, since a column often has few durations.
+func newDurationParser() func(text string) (time.Duration, error) {
+	const latestBits = 5
+	var latest [1 << latestBits]struct {
+		text  string
+		value time.Duration
+	}
+	return func(text string) (time.Duration, error) {
+		slot := &latest[place(glance(text), latestBits)]
+		if slot.text == text && text != "" {
+			return slot.value, nil
+		}
+		value, err := parseDuration(text)
+		if err == nil {
+			slot.text = text
+			slot.value = value
+		}
+		return value, err
+	}
+}
+
 // The parsers of cells whose kind is inferred refuse what would not be the same when it is written again.
 
 // plainInt refuses leading zeros, which an identifier has and a number has not, and -0.
@@ -312,7 +344,7 @@ func plainInt(text string) (int64, error) {
 	if strings.HasPrefix(digits, "0") && len(digits) > 1 || text == "-0" {
 		return 0, errLoses
 	}
-	if n, scale, ok := table.Decimal(text); ok && scale == 1 && text[len(text)-1] != '.' {
+	if n, ok := parseShortInt(text); ok {
 		return n, nil
 	}
 	return strconv.ParseInt(text, 10, 64)

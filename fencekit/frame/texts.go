@@ -3,10 +3,8 @@ package frame
 import (
 	"iter"
 	"slices"
-	"strings"
 	"sync"
 
-	"fence/internal/arith"
 	"fence/internal/input/timestamp"
 	"fence/internal/notebook/cellhooks"
 )
@@ -36,54 +34,6 @@ type wordCache struct {
 	stampsOnce sync.Once
 	stamps     timestamp.Column // the words as times
 	stampsErr  error
-}
-
-// intern returns n cells as texts. It stops looking up the cells of a column whose first few thousand nearly all
-// differ, as timestamps do, since that would cost much and save little.
-func intern(n int, cell func(i int) string) texts { return internCells(n, cell, true) }
-
-func internCells(n int, cell func(i int) string, mayStop bool) texts {
-	const few, sample, mostWords, latestBits = 32, 2048, 1 << 16, 10
-	words, at := make([]string, 1, min(n, few)+1), make([]int32, n)
-	numbers := make(map[string]int32, arith.One[int](!mayStop)*n)
-	numbers[""] = 0
-	var latest [1 << latestBits]int32 // finds most labels without hashing them
-	i := 0
-	for ; i < n; i++ {
-		if mayStop && (i == sample && len(words) > sample*99/100 || len(words) > mostWords) {
-			break
-		}
-		text := cell(i)
-		slot := &latest[place(glance(text), latestBits)]
-		if words[*slot] != text {
-			number, isKnown := numbers[text]
-			if !isKnown {
-				if n > few && mayStop { // copies lie close together, and keep no file in memory
-					text = strings.Clone(text)
-				}
-				number = int32(len(words))
-				numbers[text], words = number, append(words, text)
-			}
-			*slot = number
-		}
-		at[i] = *slot
-	}
-	isDistinct := i == n
-	for words = slices.Grow(words, n-i); i < n; i++ {
-		if text := cell(i); text != "" {
-			at[i], words = int32(len(words)), append(words, text)
-		}
-	}
-	return texts{&lexicon{words: words, isDistinct: isDistinct}, at}
-}
-
-// glance returns what tells most labels apart at little cost: their length and three of their bytes.
-func glance(s string) uint64 {
-	n := len(s)
-	if n == 0 {
-		return 0
-	}
-	return uint64(n) | uint64(s[0])<<16 | uint64(s[n/2])<<32 | uint64(s[n-1])<<48
 }
 
 // stored returns values in the form that a column keeps them in.

@@ -38,7 +38,9 @@ const (
 var headerLine = lazyregexp.New(`(?im)^"?# *(?:recorded|` + hostColumnKey + `|` + startColumnKey + `)`)
 
 // HasHeader reports whether the beginning of a file has a comment that may belong to a [Header].
-func HasHeader(text string) bool { return headerLine.MatchString(text) }
+func HasHeader(text string) bool {
+	return strings.Contains(text, "#") && headerLine.MatchString(text) // the pattern is slow on a long text
+}
 
 // String returns the lines of comments.
 func (h Header) String() string {
