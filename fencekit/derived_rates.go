@@ -219,7 +219,10 @@ func withRate(f frame.Frame, counter string, to conversion) frame.Frame {
 	if isInTime { // the time of a trial comes from these
 		sources = append(sources, "unlocked_applied"+perHour.suffix, "work_destroyed"+perHour.suffix)
 	}
-	isLeftOut := func(n frame.Note) bool { return !evidence.IsOfCaveat(n) || recorded.IsPrice(n) }
+	isLeftOut := func(n frame.Note) bool {
+		isInherited := evidence.IsOfCaveat(n) || n.Kind == evidence.Tails
+		return !isInherited || recorded.IsPrice(n)
+	}
 	for _, c := range evidence.Columns(f.WithoutNotes(isLeftOut)) {
 		if !slices.Contains(sources, c.Name) {
 			continue

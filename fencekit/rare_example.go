@@ -137,7 +137,7 @@ func (r *RareRun) Describe(ctx context.Context, e Experiment, rates frame.Frame)
 			return "", "", err
 		}
 		x, chosen = r.findChosenEvent(first)
-		chosen = chosen && ReadRareRate(first, x.counter, 0).IsFirm()
+		chosen = chosen && ReadRareRate(first, x.counter, 0).HasEnoughHits()
 	}
 	const method = " To find an example, the simulation added extra faults. The rate above is corrected for this."
 	what := fmt.Sprintf("With %s, %s in this trial. ", lease.PostureNamed(posture).Phrase(), x.words)
@@ -150,6 +150,8 @@ func (r *RareRun) Describe(ctx context.Context, e Experiment, rates frame.Frame)
 	full = what + summary + method + caveat
 	if chosen && rate.IsFirm() {
 		summary = "This happens about " + rate.estimatePhrase() + "."
+	} else if chosen && rate.HasEnoughHits() {
+		summary = describeFrequency(rate)
 	}
 	return full, what + summary + caveat, nil
 }
@@ -178,7 +180,7 @@ func (r *RareRun) trialsToChoose(first uint64) int {
 	return max(leastTrials, int(r.seed-first)+1)
 }
 
-// ampleHits is twice the number of effective hits from which a rate is firm.
+// ampleHits is twice the number of effective hits from which a rate has an estimate.
 const ampleHits = 60
 
 // IsTypicalExample reports whether [RareRun.Describe], for an experiment with the default seed, can be expected to call
@@ -187,7 +189,7 @@ const ampleHits = 60
 func IsTypicalExample(f frame.Frame, k lease.Counter, row int, first uint64) bool {
 	rate := ReadRareRate(f, k, row)
 	trials, err := frame.Cell[int64](f, "trials", row)
-	if err != nil || !rate.IsFirm() || first != New().Seed {
+	if err != nil || !rate.HasEnoughHits() || first != New().Seed {
 		return false
 	}
 	run := RareRun{seed: rate.Seed}
@@ -197,13 +199,13 @@ func IsTypicalExample(f frame.Frame, k lease.Counter, row int, first uint64) boo
 }
 
 // describeRarity returns sentences on how often the event of a run happens. A run is typical only if it was chosen as
-// the example of a firm rate: most other runs with the event have tiny weights, and show unlikely ways for it to
-// happen.
+// the example of a rate with enough hits: most other runs with the event have tiny weights, and show unlikely ways for
+// it to happen.
 func describeRarity(r RareRate, chosen bool) string {
 	switch {
 	case !(r.PerWrite.High > 0):
 		return "Its rate is unknown."
-	case !r.IsFirm():
+	case !r.HasEnoughHits():
 		limit := "at most " + formatPerWrite(ratetext.RoundUp(r.PerWrite.High))
 		if !r.LacksPace {
 			limit += ", or at most " + ratetext.OftenAtMost(r.PerYear.High)
@@ -211,13 +213,21 @@ func describeRarity(r RareRate, chosen bool) string {
 		return "Such an event happens " + limit + " (95 %). It occurred in too few trials to tell whether this trial " +
 			"is typical."
 	}
-	often := "This happens " + formatPerWriteWithLimits(r.PerWrite) + "."
-	if !r.LacksPace {
-		often = fmt.Sprintf("This happens %s. That is %s.", ratetext.Often(r.PerYear.Estimate),
-			formatPerWriteWithLimits(r.PerWrite))
-	}
+	often := describeFrequency(r)
 	if chosen {
 		return often + " The trial shown is typical of those in which it happens."
 	}
 	return fmt.Sprintf("%s This trial may not be typical, but seed %d is.", often, r.Seed)
+}
+
+// describeFrequency says how often an event with enough hits happens.
+func describeFrequency(r RareRate) string {
+	switch {
+	case !r.IsFirm():
+		return "This happens " + r.Often() + " (95 %)."
+	case r.LacksPace:
+		return "This happens " + formatPerWriteWithLimits(r.PerWrite) + "."
+	}
+	return fmt.Sprintf("This happens %s. That is %s.", ratetext.Often(r.PerYear.Estimate),
+		formatPerWriteWithLimits(r.PerWrite))
 }

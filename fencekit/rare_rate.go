@@ -15,7 +15,8 @@ import (
 // HasRareRates reports whether a table has the weighted rates of rare sampling.
 func HasRareRates(f frame.Frame) bool { return f.Has("work_destroyed_basis") }
 
-// RareRate holds the rates of one counter in a row of weighted trials.
+// RareRate holds the rates of one counter in a row of weighted trials, as readers get them. Their estimates are NaN if
+// there were too few hits, or if [evidence.HasOnlyLimits] holds.
 type RareRate struct {
 	PerWrite, PerYear frame.Limits
 	Basis             string
@@ -33,6 +34,10 @@ func ReadRareRate(f frame.Frame, k lease.Counter, row int) RareRate {
 	if c, err := f.Column(name + "_per_write_high"); err == nil {
 		r.LacksPace = evidence.OfKind(c.Notes(row), evidence.NoPace) != nil
 	}
+	if hasOnlyLimits(f, name+"_per_write", row) || hasOnlyLimits(f, name+"_per_year", row) {
+		r.PerWrite.Estimate = math.NaN()
+		r.PerYear.Estimate = math.NaN()
+	}
 	r.Basis, _ = frame.Cell[string](f, name+"_basis", row) // it is empty without the column
 	if seeds, err := f.Column(name + "_seed"); err == nil && !seeds.Missing(row) {
 		r.Seed, r.HasSeed = uint64(frame.Must(frame.Cell[int64](f, name+"_seed", row))), true
@@ -40,8 +45,19 @@ func ReadRareRate(f frame.Frame, k lease.Counter, row int) RareRate {
 	return r
 }
 
-// IsFirm reports whether the rate has an estimate from enough hits.
+// hasOnlyLimits reports whether a cell has a positive estimate, or had one, that readers do not get.
+func hasOnlyLimits(f frame.Frame, column string, row int) bool {
+	c, err := f.Column(column)
+	x := f.Limits(column, row)
+	return err == nil && x.Estimate != 0 && evidence.HasOnlyLimits(c, row, x.Low, x.High)
+}
+
+// IsFirm reports whether the rate has an estimate.
 func (r RareRate) IsFirm() bool { return r.PerWrite.Estimate > 0 }
+
+// HasEnoughHits reports whether the event occurred in enough trials to tell which of them are typical. The rate may
+// still have no estimate, if a recording leaves it open.
+func (r RareRate) HasEnoughHits() bool { return r.IsFirm() || r.Basis == evidence.Estimated }
 
 // IsPrevented reports whether the posture rules the event out.
 func (r RareRate) IsPrevented() bool { return r.Basis == evidence.Prevented }
@@ -76,7 +92,7 @@ func StatedUnit(f frame.Frame) string {
 }
 
 // Often returns a phrase for how often the event happens, such as "once in 1,400 years", or "3 times in 10^9 writes".
-// It gives only the upper limit of a rate that is not firm.
+// It gives only the limits of a rate that is not firm.
 func (r RareRate) Often() string {
 	rate := r.Stated()
 	switch {
@@ -88,6 +104,8 @@ func (r RareRate) Often() string {
 		return r.estimatePhrase()
 	case r.PerWrite.High == 0:
 		return "never"
+	case rate.Low > 0:
+		return "between " + r.lowerLimitPhrase() + " and " + r.limitPhrase()
 	}
 	return "at most " + r.limitPhrase()
 }
@@ -98,6 +116,14 @@ func (r RareRate) estimatePhrase() string {
 		return formatPerWrite(r.PerWrite.Estimate)
 	}
 	return ratetext.Often(r.PerYear.Estimate)
+}
+
+// lowerLimitPhrase returns the lower limit of [RareRate.Stated] in words.
+func (r RareRate) lowerLimitPhrase() string {
+	if r.LacksPace {
+		return formatPerWrite(r.PerWrite.Low)
+	}
+	return ratetext.Often(r.PerYear.Low)
 }
 
 // limitPhrase returns the upper limit of [RareRate.Stated] in words.

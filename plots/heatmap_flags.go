@@ -48,6 +48,8 @@ func (h *heatmap) blank(row int) string {
 		return h.reasons[row]
 	case h.reasons[row] == evidence.NoneSeen:
 		return noEvent
+	case h.hasBothLimits(row):
+		return bothLimits
 	}
 	return limitOnly
 }
@@ -95,14 +97,24 @@ func limitText(limit float64) string {
 	return "< " + numfmt.Compact(arith.RoundUp(limit, digits))
 }
 
-// limitTexts returns the texts of the cells that have only one limit. A size of 0 means that there are none.
+// limitsInCell returns the text of a cell that has an upper limit but no estimate.
+func (h *heatmap) limitsInCell(colors chart.Axis, row int) string {
+	upper := limitText(colors.InUnit(h.highs[row]))
+	if !h.hasBothLimits(row) {
+		return upper
+	}
+	low := -arith.RoundUp(-colors.InUnit(h.lows[row]), 1) // the cell is small
+	return numfmt.Compact(low) + "–" + strings.TrimPrefix(upper, "< ")
+}
+
+// limitTexts returns the texts of the cells that have only limits. A size of 0 means that there are none.
 func (h *heatmap) limitTexts(pl *chart.Plot, c draw.Canvas, size vg.Length) (texts []chart.Text) {
 	p, scale := pl.P, pl.Colors()
 	h.eachRow(pl, c, func(row int, r vg.Rectangle) {
 		if kind := h.kind(row, false); size > 0 && (kind == upperLimit || kind == lowerLimit) {
 			limit := h.lowerLimitText(scale.Axis, row)
 			if kind == upperLimit {
-				limit = limitText(scale.InUnit(h.highs[row]))
+				limit = h.limitsInCell(scale.Axis, row)
 			}
 			texts = append(texts, chart.Text{Text: limit, Style: p.TextStyle(size, p.Ink),
 				At: canvas.Toward(r.Min, r.Max, 0.5), Align: canvas.Center, Ground: p.Background})
@@ -169,7 +181,8 @@ func (h *heatmap) addEmptyPanelText(pl *chart.Plot) {
 // addFlagKey adds the legend entries of the patterns, the rings and the baseline.
 func (h *heatmap) addFlagKey(pl *chart.Plot) {
 	for i, reason := range h.blanks {
-		if reason == noEvent || reason == limitOnly { // the cells may have no space for their own limits
+		if slices.Contains([]string{noEvent, limitOnly, bothLimits}, reason) {
+			// The cells may have no space for their own limits.
 			rows := sliceutil.Where(h.all(), func(row int) bool { return h.blank(row) == reason })
 			limit := pl.Colors().InUnit(slices.Max(valuesAt(h.highs, rows)))
 			reason = strings.Replace(reason, noEvent, evidence.NoneSeen, 1) + ": all " + limitText(limit)

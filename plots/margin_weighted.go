@@ -34,6 +34,9 @@ func isWeighted(t *table) bool {
 	})
 }
 
+// tooWide is the basis of a rate that has enough hits, but only limits; see [evidence.HasOnlyLimits].
+const tooWide = "too wide an interval"
+
 // bases returns what the limits of a weighted rate rest on, by row, or nil for any other column.
 func (t *table) bases(column string) (bases []string) {
 	counter, _, isRate := strings.Cut(column, "_per_")
@@ -45,6 +48,9 @@ func (t *table) bases(column string) (bases []string) {
 	for row := range bases {
 		if !c.Missing(row) {
 			bases[row] = canvas.Literal(c.Text(row))
+		}
+		if bases[row] == evidence.Estimated && math.IsNaN(t.f.Float(column, row)) {
+			bases[row] = tooWide
 		}
 	}
 	return bases

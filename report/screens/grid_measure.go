@@ -179,11 +179,12 @@ func (m measure) versusScreen() *document.Brief {
 	listing := m.labelListing(m.axes)
 	if rate != "abort_pct" {
 		addColumn(listing, document.Column{Head: "aborted", Optional: true}, m.RowsWhere(),
-			func(i int) document.Cell { return document.Cell{Text: percent(m.Number("abort_pct", i))} })
+			func(i int) document.Cell { return document.Cell{Text: m.abortShare(i)} })
 	}
 	addColumn(listing, document.Column{Head: head, Optional: true}, m.RowsWhere(),
 		func(i int) document.Cell {
-			return document.Cell{Text: cmp.Or(m.NoneSeen(rate, i), formatThreeDigits(m.Number(rate, i)))}
+			text := cmp.Or(m.NoneSeen(rate, i), m.OnlyLimits(rate, i), formatThreeDigits(m.Number(rate, i)))
+			return document.Cell{Text: text}
 		})
 	d.addColumns(listing, m.RowsWhere())
 	baseline := m.posture(d.baseline).Phrase()

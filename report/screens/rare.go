@@ -2,6 +2,7 @@ package screens
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -44,7 +45,7 @@ func (t table) rareRates(answer views.RareAnswer, axes []string) []document.Bloc
 	listing := t.labelListing(axes)
 	listing.Keep = []int{answer.Row}
 	addColumn(listing, document.Column{Head: "aborted", Optional: true}, t.RowsWhere(),
-		func(i int) document.Cell { return document.Cell{Text: percent(t.Number("abort_pct", i))} })
+		func(i int) document.Cell { return document.Cell{Text: t.abortShare(i)} })
 	unit := strings.ReplaceAll(fencekit.StatedUnit(t.Frame)[1:], "_", " ")
 	var meanings []string
 	for n, k := range answer.Harms {
@@ -73,6 +74,15 @@ func (t table) rareRates(answer views.RareAnswer, axes []string) []document.Bloc
 	return []document.Block{listing, document.Glossary(sliceutil.Distinct(meanings)...)}
 }
 
+// abortShare returns the percentage of the writes that a row aborts. Without an estimate, it gives the upper limit.
+func (t table) abortShare(row int) string {
+	x := t.Frame.Limits("abort_pct", row)
+	if math.IsNaN(x.Estimate) && x.High > 0 {
+		return "<" + views.Short(math.Ceil(x.High)) + " %"
+	}
+	return percent(x.Estimate)
+}
+
 // statedCells returns a rate and its interval. If a word takes their place, it also explains the word.
 func statedCells(r fencekit.RareRate, write func(float64) string) (cells []document.Cell, meaning string) {
 	rate := r.Stated()
@@ -84,6 +94,9 @@ func statedCells(r fencekit.RareRate, write func(float64) string) (cells []docum
 		text, meaning = "impossible", `"Impossible" holds only for the faults in the model.`
 	case r.IsFirm():
 		return estimateCells(rate, write), ""
+	case rate.Low > 0:
+		text = write(ratetext.RoundDown(rate.Low)) + " to " + write(ratetext.RoundUp(rate.High))
+		meaning = "A range is a 95 % interval that is too wide for an estimate."
 	case r.IsKnown():
 		text = "at most " + write(ratetext.RoundUp(rate.High))
 		meaning = `"At most" marks a 95 % upper bound, for events that were too rare to estimate.`

@@ -33,6 +33,7 @@ func (h Heat) Figure(f frame.Frame) (*plots.Figure, error) {
 
 // LimitsNote returns a sentence about the rows of rare sampling that have no estimate to draw, or "" if there are none.
 func (h Heat) LimitsNote(f frame.Frame) string {
+	f = evidence.ForDisplay(f)
 	n := sliceutil.Count(sliceutil.UpTo(f.Rows()), func(row int) bool {
 		x := f.Limits(h.Column, row)
 		return math.IsNaN(x.Estimate) && !math.IsNaN(x.High)
@@ -40,7 +41,7 @@ func (h Heat) LimitsNote(f frame.Frame) string {
 	if n == 0 || !fencekit.HasRareRates(f) {
 		return ""
 	}
-	return fmt.Sprintf("There is only an upper limit, and no estimate, in %s; --heat %s_high draws the limits.",
+	return fmt.Sprintf("There is no estimate in %s; --heat %s_high draws the upper limits.",
 		frame.Counted(n, "row"), h.Column)
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
 	"fence/internal/colname"
 	"fence/internal/ratetext"
@@ -44,60 +45,81 @@ func RareNotDrawn(f frame.Frame, drawn []string) string {
 	return "Not drawn: " + strings.Join(others, "; ") + ". "
 }
 
+// A postureRate is the rate of one kind of damage under one posture.
+type postureRate struct {
+	counter, posture string
+	frame.Limits
+}
+
 // RarePostures draws the rates of damage under each posture, from rare sampling. unit is the end of their columns'
-// names, such as write or hour. The caption lists the rates that have no estimate to draw.
+// names, such as write or hour. The caption lists the rates that are not drawn.
 func RarePostures(f frame.Frame, unit string) (*plots.Figure, error) {
-	type dot struct {
-		counter, posture string
-		frame.Limits
-	}
-	var dots []dot
-	var others []string
 	v := harmsOf(f)
-	for _, k := range append(slices.Clone(v.harms), lease.UnlockedApplied) {
-		column := k.String() + "_per_" + unit
-		if v.floats[column] == nil { // few counters have a rate per hour or per million
-			others = append(others, v.highestRate(k))
-			continue
-		}
-		for row, posture := range v.texts["posture"] {
-			d := dot{colname.InLease(k.String()), posture, f.Limits(column, row)}
-			name := d.counter + " with " + v.phrase(row)
-			switch {
-			case v.rate(k, row).IsImpossible() && !v.rate(k, row).IsBeyondRecording():
-				others = append(others, name+", "+v.Plain(k.String()+"_basis", row))
-			case math.IsNaN(d.Estimate):
-				others = append(others, name+", at most "+ratetext.Scientific(ratetext.RoundUp(d.High)))
-			default:
-				dots = append(dots, d)
-			}
-		}
-	}
-	if !slices.ContainsFunc(dots, func(d dot) bool { return d.Estimate > 0 }) {
+	rates, others := v.listPostureRates(unit)
+	if !slices.ContainsFunc(rates, func(r postureRate) bool { return r.Estimate != 0 }) {
 		return nil, errors.New("nothing to draw, because no damage rate could be estimated; " +
 			"leave out -o to get a table with the reasons and the upper limits")
 	}
-	source := frame.Must(f.Column("work_destroyed_per_" + unit))
-	meta := source.Meta
-	_, per, _ := strings.Cut(meta.Unit, " ") // the counters differ in what they count
-	meta.Unit = per
-	rates, err := frame.New(
-		frame.ColumnOf("counter", dots, func(d dot) string { return d.counter }),
-		frame.ColumnOf("posture", dots, func(d dot) string { return d.posture }),
-		frame.ColumnOf("rate", dots, func(d dot) float64 { return d.Estimate }).WithMeta(meta).WithRole(source.Role()),
-		frame.ColumnOf("rate_low", dots, func(d dot) float64 { return d.Low }),
-		frame.ColumnOf("rate_high", dots, func(d dot) float64 { return d.High }))
-	if err != nil {
-		return nil, err
-	}
-	chart := plots.Sources{Group: "counter", Counters: []string{"rate"},
-		Title: "What each posture lets through" + ifTailsHold}
-	figure, err := chart.Figure(rates.WithCaption(f.Caption()))
-	if err == nil { // rare rates differ by powers of ten, which bars cannot show
-		figure, err = figure.With(plots.Finish{X: plots.Axis{Log: true}})
-	}
+	figure, err := drawPostureRates(rates, frame.Must(f.Column("work_destroyed_per_"+unit)), f.Caption())
 	if err == nil && others != nil {
 		figure.Caption += " Not drawn: " + strings.Join(others, "; ") + "."
 	}
 	return figure, err
+}
+
+// listPostureRates returns the rates to draw, and a phrase for each of the others.
+func (v harmView) listPostureRates(unit string) (rates []postureRate, others []string) {
+	for _, k := range append(slices.Clone(v.harms), lease.UnlockedApplied) {
+		c, err := v.Column(k.String() + "_per_" + unit)
+		if err != nil { // few counters have a rate per hour or per million
+			others = append(others, v.highestRate(k))
+			continue
+		}
+		for row, posture := range v.texts["posture"] {
+			r := postureRate{colname.InLease(k.String()), posture, v.Frame.Limits(c.Name, row)}
+			name := r.counter + " with " + v.phrase(row)
+			switch stated := v.rate(k, row); {
+			case stated.IsImpossible() && !stated.IsBeyondRecording():
+				others = append(others, name+", "+stated.Basis)
+			case math.IsNaN(r.Estimate) && !evidence.HasOnlyLimits(c, row, r.Low, r.High):
+				others = append(others, name+", at most "+ratetext.Scientific(ratetext.RoundUp(r.High)))
+			default:
+				rates = append(rates, r)
+			}
+		}
+	}
+	return rates, others
+}
+
+// drawPostureRates draws rates on a logarithmic axis, since they differ by powers of ten. source is the column of one
+// of them.
+func drawPostureRates(rates []postureRate, source frame.Column, caption string) (*plots.Figure, error) {
+	meta := source.Meta
+	_, meta.Unit, _ = strings.Cut(meta.Unit, " ") // the counters differ in what they count
+	limit := source.Role()
+	limit.Limit = true
+	estimates := frame.ColumnOf("rate", rates, func(r postureRate) float64 { return r.Estimate })
+	f, err := frame.New(
+		frame.ColumnOf("counter", rates, func(r postureRate) string { return r.counter }),
+		frame.ColumnOf("posture", rates, func(r postureRate) string { return r.posture }),
+		estimates.WithMeta(meta).WithRole(source.Role()),
+		frame.ColumnOf("rate_low", rates, func(r postureRate) float64 { return r.Low }).WithRole(limit),
+		frame.ColumnOf("rate_high", rates, func(r postureRate) float64 { return r.High }).WithRole(limit))
+	if err != nil {
+		return nil, err
+	}
+	f = f.WithCaption(caption)
+
+	const title = "What each posture lets through" + ifTailsHold
+	draw := plots.Sources{Group: "counter", Counters: []string{"rate"}, Title: title}.Figure
+	finish := plots.Finish{X: plots.Axis{Log: true}}
+	if slices.ContainsFunc(estimates.Floats(), math.IsNaN) { // dots have no mark for limits without an estimate
+		draw = plots.Bars{X: "counter", Y: "rate", By: []string{"posture"}, Title: title}.Figure
+		finish = plots.Finish{Y: plots.Axis{Log: true}}
+	}
+	figure, err := draw(f)
+	if err != nil {
+		return nil, err
+	}
+	return figure.With(finish)
 }

@@ -79,12 +79,23 @@ func compareHarm(a, b fencekit.RareRate) int {
 			return []float64{1, r.PerYear.High}
 		case !r.IsKnown():
 			return []float64{2, math.Inf(1)}
-		case r.PerYear.Estimate > 1, r.IsFirm() && r.LacksPace:
-			return []float64{3, r.PerYear.Estimate}
+		case leastKnown(r) > 1, leastKnown(r) > 0 && r.LacksPace:
+			return []float64{3, leastKnown(r)}
 		}
 		return []float64{2, r.PerYear.High}
 	}
 	return slices.Compare(key(a), key(b))
+}
+
+// leastKnown returns the estimate of a rate per year. Without one, it returns the lower limit, which may be 0.
+func leastKnown(r fencekit.RareRate) float64 {
+	switch {
+	case r.IsFirm():
+		return r.PerYear.Estimate
+	case r.PerYear.Low > 0:
+		return r.PerYear.Low
+	}
+	return 0
 }
 
 // worstHarm returns the worst kind of harm in a row, and its rate.
@@ -112,12 +123,12 @@ func (v harmView) sortHarms() []lease.Counter {
 	})
 }
 
-// findMostDamaged returns the row with the highest rate. Estimates come before upper limits.
+// findMostDamaged returns the row with the highest rate. Estimates and lower limits come before upper limits.
 func findMostDamaged(rows []int, rate func(row int) fencekit.RareRate) int {
 	size := func(i int) (estimate, limit float64) {
 		r := rate(i)
-		if r.IsFirm() {
-			return r.PerYear.Estimate, 0
+		if least := leastKnown(r); least > 0 {
+			return least, 0
 		}
 		return 0, r.PerYear.High
 	}

@@ -94,7 +94,7 @@ func (v harmView) yearlyMargin(rows []int) (sentences []string, row int) {
 			return v.perWriteVerdict(rows[0], best), best
 		}
 		verdict := "no margin up to " + v.marginText(last) + " is enough to make damage rarer than once a year."
-		isUndecided := func(i int) bool { return !(v.worstRate(i).IsFirm() && v.worstRate(i).PerYear.Low > 1) }
+		isUndecided := func(i int) bool { return !(v.worstRate(i).PerYear.Low > 1) }
 		if slices.ContainsFunc(rows, isUndecided) {
 			verdict = "at every margin up to " + v.marginText(last) + ", damage may happen more than once a year."
 		}

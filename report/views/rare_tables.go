@@ -26,7 +26,7 @@ const (
 	almostAll    = 99.95 // the least percentage that is written as 100
 )
 
-// formatWeighted writes a rate with its interval, or only its upper limit if it has no estimate.
+// formatWeighted writes a rate with its interval, or only its limits if it has no estimate.
 func (v *View) formatWeighted(name string, i int) string {
 	x := v.Frame.Limits(name, i)
 	write := ratetext.Scientific
@@ -48,7 +48,7 @@ func (v *View) formatWeighted(name string, i int) string {
 	case x.Low == 0:
 		return "at most " + write(ratetext.RoundUp(x.High))
 	}
-	return strings.TrimSpace(papertable.Limits(x.Low, x.High, write))
+	return strings.TrimSpace(papertable.Limits(ratetext.RoundDown(x.Low), ratetext.RoundUp(x.High), write))
 }
 
 // isRuledOut reports whether the posture or the model excludes an event in a row.

@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/frame/papertable"
 	"fence/internal/colname"
+	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/report/document"
 )
@@ -24,7 +25,7 @@ type View struct {
 	texts  map[string][]string
 }
 
-// Of returns the view of a frame. In it, a zero by construction has the limits 0 and 0.
+// Of returns the view of a frame. Its cells are those of [evidence.ForDisplay].
 func Of(f frame.Frame) *View {
 	f = evidence.ForDisplay(f)
 	v := &View{f, map[string][]int64{}, map[string][]float64{}, map[string][]string{}}
@@ -146,6 +147,19 @@ func (v *View) NoneSeen(name string, i int) string {
 		return ""
 	}
 	return papertable.UpperLimit(highs[i])
+}
+
+// OnlyLimits returns the text of a rate that has limits but no estimate, such as "< 250" or "0.006 to 250". It returns
+// "" for any other cell.
+func (v *View) OnlyLimits(name string, i int) string {
+	x := v.Frame.Limits(name, i)
+	switch {
+	case !math.IsNaN(x.Estimate) || !(x.High > 0):
+		return ""
+	case x.Low > 0:
+		return ratetext.Number(ratetext.RoundDown(x.Low)) + " to " + ratetext.Number(ratetext.RoundUp(x.High))
+	}
+	return papertable.UpperLimit(x.High)
 }
 
 // formatShare returns a rate in percent with its interval.

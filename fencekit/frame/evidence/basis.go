@@ -7,6 +7,9 @@ import (
 	"fence/fencekit/frame"
 )
 
+// Estimated is the value of a _basis column for a rate with enough hits for an estimate.
+const Estimated = "estimate"
+
 // The values of a _basis column for an event that cannot happen.
 const (
 	Impossible = "impossible in the model" // the longest faults fit into the lease, or there is no second client

@@ -110,7 +110,8 @@ func IsOfCaveat(n frame.Note) bool { return IsCaveat(n) || strings.HasPrefix(n.K
 
 // WithoutCaveats returns the frame without the notes that state a caveat, or from which one is computed.
 func WithoutCaveats(f frame.Frame) frame.Frame {
-	return Without(f.WithoutNotes(IsCaveat), ScaledWork, Violated, Low, High)
+	stripped := Without(f.WithoutNotes(IsCaveat), ScaledWork, Violated, Low, High)
+	return keepingRareMarks(stripped, f)
 }
 
 // Caveats returns the caveats that the cells of a frame state, each once. A fact that concerns only some rows names

@@ -62,7 +62,7 @@ func WithLimitsRenamed(f frame.Frame, estimate frame.Column) frame.Frame {
 }
 
 // ForDisplay returns the frame as tables and figures show it: the limits of an estimate are in NAME_low and NAME_high,
-// and a zero by construction has the limits 0 and 0.
+// a zero by construction has the limits 0 and 0, and an estimate without meaning is missing; see [HasOnlyLimits].
 func ForDisplay(f frame.Frame) frame.Frame {
 	for _, estimate := range Columns(f) {
 		f = WithLimitsRenamed(f, estimate)
@@ -71,6 +71,7 @@ func ForDisplay(f frame.Frame) frame.Frame {
 		}
 		f = withExactLimit(f, estimate, estimate.Name+"_low")
 		f = withExactLimit(f, estimate, estimate.Name+"_high")
+		f = withOnlyLimits(f, estimate.Name)
 	}
 	return f
 }
@@ -97,12 +98,18 @@ func withExactLimit(f frame.Frame, estimate frame.Column, name string) frame.Fra
 
 // WithValues replaces the numbers of a column, and keeps everything else about it and about the frame.
 func WithValues(f frame.Frame, c frame.Column, values []float64) frame.Frame {
-	shown := f.Shown()
-	f = frame.Must(f.With(frame.Floats(c.Name, values).WithMeta(c.Meta).WithRole(c.Role()).WithLabel(c.Label())))
-	if !slices.Contains(shown, c.Name) {
-		f = frame.Must(f.Front(shown...))
-	}
+	f = withColumn(f, frame.Floats(c.Name, values).WithMeta(c.Meta).WithRole(c.Role()).WithLabel(c.Label()))
 	return f.WithNotesFrom(c, c.Name)
+}
+
+// withColumn replaces a column. Unlike [frame.Frame.With], it does not show one that was hidden.
+func withColumn(f frame.Frame, c frame.Column) frame.Frame {
+	shown := f.Shown()
+	f = frame.Must(f.With(c))
+	if slices.Contains(shown, c.Name) {
+		return f
+	}
+	return frame.Must(f.Front(shown...))
 }
 
 // WithRecordingBounds gives the named rates per hour or year the bound that the note Unrecorded implies. Only tables

@@ -31,7 +31,7 @@ func WithoutExcessSums(f frame.Frame) frame.Frame {
 		return f
 	}
 	for _, c := range Columns(f) { // pooling must still know that the limits include a recording's error
-		if FindNotes(frame.Must(frame.New(c)), Recorded) != nil {
+		if restsOnRecording(c) {
 			f = f.WithNotes(func(row int) []frame.Note {
 				return onlyIf(cellNotes(c, row, Recorded) != nil, []frame.Note{{Kind: Recorded}})
 			}, c.Name)

@@ -63,7 +63,7 @@ func (b *builder) intervalCells(c frame.Column, label frame.Heading, measure str
 			cells[row] = n.lowerLimit(e.low)
 			b.lowerLimits = true
 		case math.IsNaN(e.value):
-			cells[row] = "[" + n.significant(e.low, 2) + ", " + n.significant(e.high, 2) + "]"
+			cells[row] = e.onlyLimits(n)
 		case b.o.PlusMinus && e.isSymmetric() && isTotal:
 			cells[row] = Whole(e.value) + " ± " + Whole(max(e.value-e.low, e.high-e.value))
 		case isTotal:

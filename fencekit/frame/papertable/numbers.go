@@ -100,8 +100,24 @@ func commonDecimals(column []estimate, n notation, plusMinus, typed bool) int {
 	return decimals
 }
 
+// isWide reports whether the limits of a positive value are more than a factor of 10 apart.
+func (e estimate) isWide() bool { return e.value > 0 && e.low >= 0 && e.high > 10*e.low }
+
+// twoDigits writes a number with two significant digits, and rounds its whole part too.
+func (n notation) twoDigits(x float64) string {
+	if isFinite(x) && math.Abs(x) >= 100 {
+		x = arith.Round(x, 2)
+	}
+	return n.significant(x, 2)
+}
+
+// onlyLimits writes "[low, high]" with two significant digits. It rounds outwards, so that the numbers stay limits.
+func (e estimate) onlyLimits(n notation) string {
+	return strings.TrimSpace(formatBrackets(ratetext.RoundDown(e.low), ratetext.RoundUp(e.high), n.twoDigits))
+}
+
 // inBrackets writes "value [low, high]" with the decimals that the interval supports, or the column's if they are more.
-// The value keeps at least two significant digits, and no limit is rounded to 0.
+// The value keeps at least two significant digits, and no limit is rounded to 0. A wide interval has at most two.
 func (e estimate) inBrackets(n notation, least int) string {
 	if e.low < 0 && e.high > 0 && math.Abs(e.value) < 1e-12*(e.high-e.low) { // the rounding error of a zero
 		e.value = 0
@@ -120,6 +136,9 @@ func (e estimate) inBrackets(n notation, least int) string {
 		decimals := max(supported, 1-exponent(max(math.Abs(x), math.Abs(e.value))), -exponent(x))
 		if n.needsPower(math.Abs(x)) {
 			return n.significant(x, min(digitsIn(x), max(2, decimals+exponent(x)+1)))
+		}
+		if e.isWide() && decimals >= 1-exponent(x) {
+			return n.twoDigits(x)
 		}
 		if e.value != 0 && math.Abs(x) > 1000*math.Abs(e.value) { // the estimate's decimals would be absurd here
 			return n.significant(x, 2)

@@ -21,6 +21,7 @@ type Flag struct {
 	Color color.NRGBA
 	Shape canvas.Shape // of a gap
 	Shift vg.Length    // moves the mark to the right, as to the middle of a bar
+	Low   float64      // if it is positive, a line goes down to it from the mark of an upper limit
 }
 
 // The strip for the marks of gaps: its distance from the data area, and its height, in marker radii.
@@ -94,7 +95,12 @@ func UpperLimits(p *canvas.Renderer, flags []Flag) Painter {
 		eachPile(c, pl, flags, radius, false, func(centre vg.Point, pile []Flag) {
 			differs := func(f Flag) bool { return f.Shape != pile[0].Shape }
 			if len(pile) > 3 && !slices.ContainsFunc(pile, differs) {
-				pile = []Flag{{At: pile[0].At, Color: p.Muted, Shape: pile[0].Shape, Shift: pile[0].Shift}}
+				all := pile[0]
+				all.Color = p.Muted
+				for _, f := range pile {
+					all.Low = min(all.Low, f.Low)
+				}
+				pile = []Flag{all}
 			}
 			pitch := 1.5 * radius
 			for _, f := range flags { // a pile must stay clear of its neighbours
@@ -104,6 +110,10 @@ func UpperLimits(p *canvas.Renderer, flags []Flag) Painter {
 			}
 			for k, f := range pile {
 				at := vg.Point{X: sideBySide(c, x(f.At.X)+f.Shift, k, len(pile), pitch), Y: y(f.At.Y)}
+				if f.Low > 0 {
+					line := Whisker{Low: f.Low, High: f.At.Y, At: at.X, Cap: p.Mark, OpenAbove: true, Color: f.Color}
+					line.Draw(p, c, pl)
+				}
 				drawOpen(p, c, cmp.Or(f.Shape, canvas.Caret), at, radius, f.Color)
 			}
 		})

@@ -13,6 +13,7 @@ import (
 	"fence/cmd/fence/internal/cmdline"
 	"fence/fencekit"
 	"fence/fencekit/frame"
+	"fence/fencekit/frame/evidence"
 	"fence/internal/colname"
 	"fence/internal/display"
 	"fence/internal/sliceutil"
@@ -172,7 +173,7 @@ func (h *heat) draw(o *cli.Output) func(f frame.Frame) (string, error) {
 	}
 	return func(f frame.Frame) (string, error) {
 		drawing.Value = h.Column // the results may have changed it
-		text, err := f.WithCaption("").Heat(drawing)
+		text, err := evidence.ForDisplay(f).WithCaption("").Heat(drawing)
 		if note := h.LimitsNote(f); note != "" {
 			text += display.Hang(drawing.Width, "", note)
 		}

@@ -83,7 +83,7 @@ func TestARoughRateHasNoEstimate(t *testing.T) {
 	out := rarely(t, "compare --postures check --trials 100")
 	Mentions(t, out, "newer work is destroyed at most ", "work destroyed per attempted write at most ")
 	Mentions(t, rarely(t, "grid --vary margin=0s,1s --vary gap=1ms,9ms --postures check --trials 100 -f heat"),
-		"only an upper limit, and no estimate, in 4 rows")
+		"no estimate in 4 rows")
 }
 
 func TestARecordingIsNoAllClear(t *testing.T) {
