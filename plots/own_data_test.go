@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"fence/fencekit/frame"
+	"fence/internal/golden"
 	"fence/plots"
 )
 
@@ -99,7 +100,8 @@ func TestEmptyMeasurementsAreOnlyCounted(t *testing.T) {
 	}
 	with := draw([]float64{1, 1.5, 2.5, 3}, []float64{4, math.NaN(), math.NaN(), 5})
 	without := draw([]float64{1, 3}, []float64{4, 5})
-	if diff := differentPNG(t, frame.Must(with.Bytes("png")), frame.Must(without.Bytes("png"))); diff != "" {
+	diff := golden.DifferentPNG(t, frame.Must(with.Bytes("png")), frame.Must(without.Bytes("png")))
+	if diff != "" {
 		t.Errorf("the empty rows change the picture: %s", diff)
 	}
 	if !strings.Contains(with.Caption, "2 rows") {
