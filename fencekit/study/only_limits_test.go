@@ -32,7 +32,7 @@ func lacksMeaning(t *testing.T, table Table, rate string) (lacks []bool) {
 func TestReadersGetNoEstimateWithoutMeaning(t *testing.T) {
 	job := recordedJob(t, 2000)
 	// With 1 to 3 s of work, only the longest pause outlasts the middle leases, and none outlasts the last.
-	longest := math.Round(slices.Max(Read("pauses.csv").Floats("pause")))
+	longest := math.Round(slices.Max(Read("pauses.csv").Floats("pause_ms")))
 	leases := fmt.Sprintf("lease=6s,%gms,%gms,%gms", longest+1500, longest+2500, 2*longest)
 	rare := func(words ...string) Table {
 		return job.Sweep(append(words, "sampling=rare", "think=exp(10s)", "trials=3000", leases)...)
@@ -67,7 +67,7 @@ func TestReadersGetNoEstimateWithoutMeaning(t *testing.T) {
 	if rate := fencekit.ReadRareRate(sweep.Frame(), lease.UnlockedApplied, row); rate.IsFirm() || !rate.HasEnoughHits() {
 		t.Errorf("sentences get %+v", rate)
 	}
-	wide := sweep.Where("lease", fmt.Sprintf("%gms", sweep.Floats("lease")[row]))
+	wide := sweep.Where("lease", fmt.Sprintf("%gms", sweep.Floats("lease_ms")[row]))
 	found := wide.Least("lease", fmt.Sprintf("%s<=%g", yearly, 2*x.High)).Select(yearly)
 	cells := found.layout(true).Rows[0]
 	if cell := cells[len(cells)-1]; found.Floats(yearly)[0] != x.Estimate || !strings.ContainsAny(cell[:1], "[<") {

@@ -103,10 +103,24 @@ func (t Table) recordingHeader(path string) string {
 	if t.recording == nil || ending != ".csv" && ending != ".tsv" {
 		return ""
 	}
-	h := t.recording.Header
-	if hadLength := h.Recorded > 0 || h.Hosts != nil; hadLength && !t.knowsLength() {
+	if t.hasLostLength() {
 		nb.Say("%s does not say how long the recording lasted, since it lacks some rows of a host, or their names",
 			filepath.ToSlash(path))
+	}
+	return t.headerOfRows().String()
+}
+
+// hasLostLength reports whether a table of a recording had a length, which does not hold for the rows that it has now.
+func (t Table) hasLostLength() bool {
+	h := t.recording.Header
+	hadLength := h.Recorded > 0 || h.Hosts != nil
+	return hadLength && !t.knowsLength()
+}
+
+// headerOfRows returns what is known about the rows that a table of a recording has now.
+func (t Table) headerOfRows() recordings.Header {
+	h := t.recording.Header
+	if t.hasLostLength() {
 		h.Recorded = 0
 		h.Hosts = nil
 	}
@@ -120,5 +134,5 @@ func (t Table) recordingHeader(path string) string {
 	if !t.f.Has(h.StartColumn) {
 		h.StartColumn = ""
 	}
-	return h.String()
+	return h
 }
