@@ -7,11 +7,13 @@
 #         ns3 (the headers of its core), etcd, redis-server, postgres, flake8, mypy,
 #         redis-py (with its types), etcdctl, poppler (pdffonts, pdftotext and pdftoppm),
 #         jupyter-clients (jupyter console, papermill, jupyter_kernel_test and OpenSSH), qemu (for arm64 programs),
-#         voila (with jupyterlab_widgets and ipywidgets)
+#         voila (with jupyterlab_widgets and ipywidgets),
+#         peers (the latest pandas, polars, matplotlib and SimPy, for scripts/race.sh)
 set -euo pipefail
 own=$(cd "${BASH_SOURCE[0]%/*}/.." && pwd)/out/_jupyterlab # Debian 12 has no JupyterLab, so the tests get their own
 clients=${own%/*}/_clients                                # nor papermill
 voila=${own%/*}/_voila                                    # apart, so that JupyterLab is tested without widgets
+peers=${own%/*}/_peers                                    # Debian's are years old
 
 has() {
   case $1 in
@@ -25,6 +27,7 @@ has() {
     jupyterlab) command -v jupyter-lab >/dev/null || [[ -x $own/bin/jupyter-lab ]] ;;
     jupyter-clients) [[ -x $clients/bin/papermill && -x $clients/bin/sshd ]] ;;
     voila) [[ -x $voila/bin/voila ]] ;;
+    peers) "$peers/bin/python" -c 'import matplotlib, pandas, polars, simpy' 2>/dev/null ;;
     postgres) compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || command -v postgres >/dev/null ;;
     node) node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' 2>/dev/null ;;
     poppler) command -v pdffonts >/dev/null ;;
@@ -48,7 +51,7 @@ packages_of() {
     ns3) echo libns3-dev g++ ;;
     dpkg-deb) echo dpkg ;;
     jupyter) echo jupyter-notebook jupyter-nbconvert python3-nbclient ;;
-    node | npm | jupyterlab | jupyter-clients | voila) ;;
+    node | npm | jupyterlab | jupyter-clients | voila | peers) ;;
     simpy) echo python3-simpy3 ;;
     matplotlib) echo python3-matplotlib ;;
     pandas) echo python3-pandas python3-scipy python3-jinja2 python3-tabulate ;;
@@ -82,19 +85,16 @@ if [[ -n $packages ]]; then
   # shellcheck disable=SC2086 # a list of words
   apt-get install -y -qq --no-install-recommends $packages >/dev/null
 fi
-if [[ $missing == *jupyterlab* ]]; then
-  command -v micromamba >/dev/null || fail "install JupyterLab 4, or micromamba, which fetches it"
-  mkdir -p "${own%/*}"
-  micromamba create -q -y -p "$own" -c conda-forge 'jupyterlab=4' >/dev/null
-fi
-if [[ $missing == *jupyter-clients* ]]; then
-  command -v micromamba >/dev/null || fail "install micromamba, which fetches Jupyter's clients"
-  mkdir -p "${clients%/*}"
-  micromamba create -q -y -p "$clients" -c conda-forge jupyter_console papermill jupyter_kernel_test pexpect openssh >/dev/null
-fi
-if [[ $missing == *voila* ]]; then
-  command -v micromamba >/dev/null || fail "install micromamba, which fetches Voilà"
-  mkdir -p "${voila%/*}"
-  micromamba create -q -y -p "$voila" -c conda-forge 'voila=0.5' jupyterlab_widgets 'ipywidgets=8' >/dev/null
-fi
+
+# from_conda TOOL FOLDER PACKAGE...: if the tool is missing, installs conda-forge's packages in the folder.
+from_conda() {
+  [[ "$missing " == *" $1 "* ]] || return 0
+  command -v micromamba >/dev/null || fail "install micromamba, which fetches ${*:3} from conda-forge"
+  mkdir -p "${2%/*}"
+  micromamba create -q -y -p "$2" -c conda-forge "${@:3}" >/dev/null
+}
+from_conda jupyterlab "$own" 'jupyterlab=4'
+from_conda jupyter-clients "$clients" jupyter_console papermill jupyter_kernel_test pexpect openssh
+from_conda voila "$voila" 'voila=0.5' jupyterlab_widgets 'ipywidgets=8'
+from_conda peers "$peers" 'pandas>=3' polars 'matplotlib-base>=3.11' 'simpy>=4'
 exec "$BASH" "$0" "$@"

@@ -13,6 +13,8 @@ lease   trial           us          tick                2000
 lease   trial           us          simpy               80
 pandas  100-groups      ms          pandas              1
 pandas  10^5-groups     ms          pandas              1
+pandas  100-groups      ms          polars              0
+pandas  10^5-groups     ms          polars              0
 sim     ping-pong       messages/s  simpy               20
 sim     ping-pong       messages/s  ns3                 1.7
 sim     mm1             customers/s simpy               20
@@ -30,17 +32,18 @@ plots   paper           ms          matplotlib-plain    0
 plots   paper           ms          matplotlib-fastest  2'
 
 # The steps of a study.Table. Floats is only shown: pandas divides, and Fence also rounds to 15 digits.
-steps='read-csv read-json read-columns read-saved save-csv sort-number sort-text sort-date where-text where-number
-where-date filter filter-date join rows derive describe mean-10 mean-10000 mean-joined summarise-10 summarise-10000
-print histogram histogram-by cdf points line'
+steps='read-csv read-json read-saved save-csv sort-number sort-text sort-date where-text where-number where-date filter
+filter-date join rows derive describe mean-10 mean-10000 mean-joined summarise-10 summarise-10000 print'
+not_in_polars='read-columns histogram histogram-by cdf points line'
 for rows in 20k 200k; do
-  for step in $steps; do table+=$'\n'"pandas $step/$rows ms pandas 1"; done
+  for step in $steps $not_in_polars; do table+=$'\n'"pandas $step/$rows ms pandas 1"; done
   table+=$'\n'"pandas floats/$rows ms pandas 0"
+  for step in $steps floats; do table+=$'\n'"pandas $step/$rows ms polars 0"; done
 done
 
 # Each race has two functions: one builds its programs, the other runs each once and prints "TASK ours|PEER FIGURE".
 
-build_lease() { scripts/needs.sh node simpy; go test -c -o "$work/lease" ./fencekit/lease; }
+build_lease() { scripts/needs.sh node peers; go test -c -o "$work/lease" ./fencekit/lease; }
 round_lease() {
   bench lease 'BenchmarkCompare$' |
     awk '{ for (i = 3; i <= NF; i++) if ($i == "ns/trial") print "trial ours", $(i - 1) / 1000 }'
@@ -49,7 +52,7 @@ round_lease() {
 }
 
 build_pandas() {
-  scripts/needs.sh pandas matplotlib
+  scripts/needs.sh peers
   go test -c -o "$work/frame" ./fencekit/frame
   go build -o "$work/table" ./test/bench/peers/tablerace
   for rows in 20 200; do "$work/table" data "$work/${rows}k" ${rows}000; done
@@ -58,14 +61,17 @@ round_pandas() {
   bench frame 'BenchmarkSummarise$' -test.benchtime=10x |
     sed -nE 's/^BenchmarkSummarise\/([^ \t]+).*[ \t]([0-9.]+) best-ms.*/\1 ours \2/p'
   python pandas_groupby.py 5 | sed -nE 's/^(.*) best: ([0-9.]+) ms$/\1 pandas \2/p'
+  python polars_groupby.py | sed -nE 's/^(.*) best: ([0-9.]+) ms$/\1 polars \2/p'
   for rows in 20k 200k; do
-    run "$work/table" times "$work/$rows" | awk -v rows=$rows '$1 == "step" { print $2 "/" rows, "ours", $3 }'
-    python pandas_table.py "$work/$rows" | awk -v rows=$rows '$1 == "step" { print $2 "/" rows, "pandas", $3 }'
+    run "$work/table" times "$work/$rows" | step_times ours $rows
+    python pandas_table.py "$work/$rows" | step_times pandas $rows
+    python polars_table.py "$work/$rows" | step_times polars $rows
   done
 }
+step_times() { awk -v who="$1" -v rows="$2" '$1 == "step" { print $2 "/" rows, who, $3 }'; }
 
 build_sim() {
-  scripts/needs.sh gcc simpy ns3 spin
+  scripts/needs.sh gcc peers ns3 spin
   go test -c -o "$work/sim" ./fencekit/sim
   go test -c -o "$work/locks" ./fencekit/locks
   g++ -O2 -o "$work/ns3" test/bench/peers/ns3-queue.cc -lns3-core
@@ -87,7 +93,7 @@ round_sim() {
 }
 
 build_plots() {
-  scripts/needs.sh matplotlib
+  scripts/needs.sh peers
   go build -o "$work/plots" ./test/bench/peers/plotsrace
   mkdir -p "$work/data" ${OUT:+"$OUT/ours" "$OUT/matplotlib"}
   "$work/plots" data "$work/data"
@@ -101,11 +107,11 @@ round_plots() {
 run() {
   local pin=()
   if command -v taskset >/dev/null; then pin=(taskset -c "$(taskset -cp $$ | sed -E 's/.*: *([0-9]+).*/\1/')"); fi
-  GOMAXPROCS=1 OMP_NUM_THREADS=1 OPENBLAS_NUM_THREADS=1 MKL_NUM_THREADS=1 NUMEXPR_NUM_THREADS=1 \
-    "${pin[@]}" "$@" >"$work/printed" 2>&1 || { cat "$work/printed" >&2; return 2; }
+  GOGC=100 GOMAXPROCS=1 OMP_NUM_THREADS=1 OPENBLAS_NUM_THREADS=1 MKL_NUM_THREADS=1 NUMEXPR_NUM_THREADS=1 \
+    POLARS_MAX_THREADS=1 "${pin[@]}" "$@" >"$work/printed" 2>&1 || { cat "$work/printed" >&2; return 2; }
   cat "$work/printed"
 }
-python() { run /usr/bin/python3 "test/bench/peers/$1" "${@:2}"; }
+python() { run out/_peers/bin/python -B "test/bench/peers/$1" "${@:2}"; }
 bench() { (cd "fencekit/$1" && run "$work/$1" -test.run=NONE -test.bench="$2" "${@:3}"); }
 
 # rate WHO COUNT COMMAND...: the command does COUNT things; how many is that in a second of processor time?
@@ -132,12 +138,17 @@ judge() { # RACE... <FIGURES
       if (!ours || !theirs) next
       ratio = $3 ~ /\/s$/ ? ours / theirs : theirs / ours
       if (ratio < $5) slow = 1
-      if (split($2, parts, "/") == 2) { logs[parts[2]] += log(ratio); steps[parts[2]]++ }
+      if (split($2, parts, "/") == 2) {
+        group = parts[2] " rows against " $4
+        if (!steps[group]++) groups[++kinds] = group
+        logs[group] += log(ratio)
+      }
       printf row, $2, $3, sprintf("%.1f", ours), $4, sprintf("%.1f", theirs), sprintf("%.1f", ratio),
         ($5 ? $5 : "-"), (!$5 ? "-" : ratio < $5 ? "no" : "yes")
     }
     END {
-      for (size in steps) printf "geometric mean at %s rows: %.1f\n", size, exp(logs[size] / steps[size])
+      for (i = 1; i <= kinds; i++)
+        printf "geometric mean at %s: %.1f\n", groups[i], exp(logs[groups[i]] / steps[groups[i]])
       exit broken || !rows ? 2 : slow
     }' - <(echo "$table") || exit
 }
@@ -151,6 +162,7 @@ for race in "${@:-}"; do
   declare -F "build_$race" >/dev/null || { echo "race: want lease, pandas, sim or plots, got \"$race\"" >&2; exit 2; }
   "build_$race"
 done
+echo "race: $(python versions.py)"
 for race; do
   for round in 1 2 3; do
     echo "race: $race, round $round of 3"

@@ -41,16 +41,17 @@ expect 0 "tick 5000.0 2000.0 2000 yes" "times at the ratios" judged lease trial\
 expect 1 "tick 4990.0 1996.0 2000 no" "the first row lost" judged lease trial\ {'ours 2.5','tick 4990','simpy 400'}
 expect 1 "simpy 198.0 79.2 80 no" "the last row lost" judged lease trial\ {'ours 2.5','tick 9000','simpy 198'}
 expect 2 "simpy: got 2 figures, want 3" "a round missing" judged lease trial\ {'ours 2.5','tick 1','simpy none'}
-# tables MS: the verdict if pandas takes 200 ms for every task but one, and Fence 50 ms for all.
+# tables MS: the verdict if pandas takes 200 ms for every task but one, Fence 50 ms for all, and polars 25 ms.
 tables() {
   local task tasks figures=()
-  tasks=$(scripts/race.sh --judge pandas </dev/null | sed -nE 's/^race: (.*), ours: .*/\1/p' | grep -v '^line/200k$')
-  for task in $tasks; do figures+=("$task ours 50" "$task pandas 200"); done
+  tasks=$(scripts/race.sh --judge pandas </dev/null | sed -nE 's/^race: (.*), ours: .*/\1/p' | grep -v '^line/200k$' | sort -u)
+  for task in $tasks; do figures+=("$task ours 50" "$task pandas 200" "$task polars 25"); done
   judged pandas "${figures[@]}" 'line/200k ours 50' "line/200k pandas $1"
 }
 expect 0 "pandas 50.0 1.0 1 yes" "as fast as pandas" tables 50
 expect 1 "pandas 49.0 1.0 1 no" "lost to pandas" tables 49
-expect 0 "geometric mean at 200k rows: 4.0" "the mean of the steps" tables 200
+expect 0 "geometric mean at 200k rows against pandas: 4.0" "the mean of the steps" tables 200
+expect 0 "geometric mean at 200k rows against polars: 0.5" "polars has no limit" tables 200
 expect 2 "10^5-groups, ours: got 0 figures" "a task missing" judged pandas 100-groups\ {ours,pandas}\ 50
 rates() { # SIMPY SPIN [NS3 [LEADER]]
   judged sim {ping-pong,mm1}\ {'ours 2e6',"simpy $1","ns3 ${3:-1e6}"} total-order\ {'ours 2e6',"spin $2"} \

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"fence/internal/cputime"
 	"fence/internal/testenv"
 )
 
@@ -94,11 +95,12 @@ func BenchmarkSummarise(b *testing.B) {
 			b.ReportAllocs()
 			best := time.Duration(math.MaxInt64)
 			for b.Loop() {
-				began := time.Now()
-				if _, err := summariseRaced(f, race.keys); err != nil {
-					b.Fatal(err)
-				}
-				best = min(best, time.Since(began))
+				took := cputime.Measure(func() {
+					if _, err := summariseRaced(f, race.keys); err != nil {
+						b.Fatal(err)
+					}
+				})
+				best = min(best, took)
 			}
 			b.ReportMetric(float64(best)/1e6, "best-ms")
 		})

@@ -3,9 +3,11 @@ package lease
 import (
 	"testing"
 	"time"
+
+	"fence/internal/cputime"
 )
 
-// perTrial runs one trial a loop and reports the time of each.
+// perTrial runs one trial a loop and reports the CPU time of each.
 func perTrial(b *testing.B, p Params, trial func(r *Runner, seed uint64)) {
 	r := NewRunner(&p, Published(), Parts{})
 	for seed := range uint64(200) {
@@ -13,11 +15,13 @@ func perTrial(b *testing.B, p Params, trial func(r *Runner, seed uint64)) {
 	}
 	b.ReportAllocs()
 	seed := uint64(0)
-	for b.Loop() {
-		seed++
-		trial(r, seed)
-	}
-	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N), "ns/trial")
+	took := cputime.Measure(func() {
+		for b.Loop() {
+			seed++
+			trial(r, seed)
+		}
+	})
+	b.ReportMetric(float64(took.Nanoseconds())/float64(b.N), "ns/trial")
 }
 
 // BenchmarkCompare is one trial of the default experiment: all sources, three postures on one timeline. It is the

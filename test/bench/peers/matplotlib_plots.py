@@ -7,7 +7,6 @@ compound path (which, hatched, is ten times as fast), lines as a LineCollection 
 1, by Pillow or without filters as package plots does it, and a figure that is built each time or kept. Reading the files
 is not timed, nor is following the log to see who held what; building the figure (unless it is kept), drawing and
 encoding are, by the processor's time.
-Needs matplotlib (Debian: python3-matplotlib).
 usage: python3 matplotlib_plots.py DIR TURNS [OUT]   DIR has lease.ndjson, protocol.ndjson, margin.csv, paper.csv
 Prints "NAME WHICH SECONDS", a median of the turns, on standard output: WHICH is plain for collections and level 6, as
 one writes it first, and fastest for the fastest of all ways. Every way is on standard error; with OUT, a folder, the

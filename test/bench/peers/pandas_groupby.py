@@ -1,11 +1,11 @@
 """Group-by with summaries in pandas: 10^6 rows of 5 columns, keys in no order; count, sum, mean, sd, sem, rate and two
 quantiles a group. Raced against: BenchmarkSummarise of fencekit/frame, which makes the same frame.
-pandas is called in several ways, with the labels as objects and as a category, and the fastest counts; making the
+pandas is called in several ways, with the labels as strings and as a category, and the fastest counts; making the
 category is not timed.
-Needs pandas (Debian: python3-pandas).
 usage: python3 pandas_groupby.py TURNS      times on standard error; exit 1 when the figures are not those of ours"""
 import sys
 import time
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -22,7 +22,7 @@ CASES = [
 LABELS = np.array(['unprotected', 'check', 'fencing', 'check+fencing', 'fencing on reads'], dtype=object)
 
 
-def frame(rows=1_000_000):
+def frame(rows: int = 1_000_000) -> Any:
     u = np.uint64
     h = np.arange(1, rows + 1, dtype=u) * u(0x9e3779b97f4a7c15)
     h = (h ^ (h >> u(30))) * u(0xbf58476d1ce4e5b9)
@@ -37,45 +37,45 @@ def frame(rows=1_000_000):
     })
 
 
-def named(groups, **more):
+def named(groups: Any, **more: object) -> Any:
     """The statistics that pandas computes for all groups at once, in one agg."""
     return groups.agg(count=('wait_ms', 'size'), sum=('wait_ms', 'sum'), mean=('wait_ms', 'mean'),
                       sd=('wait_ms', 'std'), sem=('wait_ms', 'sem'), rate=('aborted', 'mean'), **more)
 
 
-def by_function(groups):
+def by_function(groups: Any) -> Any:
     """One agg, the quantile as a function of each group."""
     return named(groups, p50=('wait_ms', 'median'), p99=('wait_ms', lambda wait: wait.quantile(0.99)))
 
 
-def by_quantile(groups):
+def by_quantile(groups: Any) -> Any:
     """One agg, and the quantile of all groups at once."""
     return named(groups, p50=('wait_ms', 'median')).assign(p99=groups['wait_ms'].quantile(0.99))
 
 
-def by_quantiles(groups):
+def by_quantiles(groups: Any) -> Any:
     """One agg, and both quantiles of all groups at once."""
     quantiles = groups['wait_ms'].quantile([0.5, 0.99]).unstack()
     return named(groups).assign(p50=quantiles[0.5], p99=quantiles[0.99])
 
 
-def main():
+def main() -> None:
     turns = int(sys.argv[1]) if len(sys.argv) > 1 else 3
     plain = frame()
     category = plain.assign(posture=plain['posture'].astype('category'))
     bad = 0
     for case, keys, want in CASES:
-        ways = {}
-        for kind, data in ('object', plain), ('category', category):
+        ways: dict[str, float] = {}
+        for kind, data in ('strings', plain), ('category', category):
             if kind == 'category' and 'posture' not in keys:
                 continue
             for way in by_function, by_quantile, by_quantiles:
                 if way is by_function and keys == ['seed']:
                     continue  # a call of Python for each of 10^5 groups: half a minute
                 for _ in range(turns):
-                    began = time.perf_counter()
+                    began = time.process_time()
                     out = way(data.groupby(keys, observed=True, sort=False))
-                    took = (time.perf_counter() - began) * 1e3
+                    took = (time.process_time() - began) * 1e3
                     name = f'{kind}, {way.__name__}'
                     ways[name] = min(ways.get(name, took), took)
                 got = ' '.join([str(len(out))] + [f'{x:.8e}' for x in out.mean()])
@@ -88,4 +88,5 @@ def main():
     sys.exit(bad)
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -4,11 +4,8 @@ usage: pandas_table.py DIR [STEP], where tablerace has written DIR, and STEP is 
 Percentages become numbers when a file is read. Dates and durations are parsed in each step that uses them.
 """
 
-import gc
 import os
-import re
 import sys
-import time
 from collections.abc import Callable
 from typing import Any
 
@@ -16,15 +13,7 @@ import matplotlib.pyplot as plt
 import numpy as np
 import pandas as pd
 
-
-def least_time(run: Callable[[], object]) -> float:
-    times: list[float] = []
-    while len(times) < 9 and sum(times) < 0.7:
-        gc.collect()
-        start = time.process_time()
-        run()
-        times.append(time.process_time() - start)
-    return min(times)
+from timing import Steps, report
 
 
 def with_numbers(table: Any) -> Any:
@@ -39,7 +28,7 @@ def draw(paint: Callable[[Any], object]) -> None:
     plt.close(figure)
 
 
-def steps() -> dict[str, Callable[[], object]]:
+def steps() -> Steps:
     t, racks = with_numbers(pd.read_csv("waits.csv")), pd.read_csv("hosts.csv")
     joined = t.merge(racks, on="host")
 
@@ -92,9 +81,7 @@ def main() -> None:
     plt.switch_backend("Agg")
     os.chdir(sys.argv[1])
     draw(lambda a: a.plot([1, 2]))  # loads the fonts
-    for name, run in steps().items():
-        if re.search("".join(sys.argv[2:]), name):
-            print(f"step {name} {least_time(run) * 1000:.3f}", flush=True)
+    report(steps(), "".join(sys.argv[2:]))
 
 
 if __name__ == "__main__":

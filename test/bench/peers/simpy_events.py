@@ -1,6 +1,5 @@
 """Events a second in SimPy: a ping-pong between two processes through stores, and an M/M/1 queue.
 To be raced against: the message simulator, fencekit/sim.
-Needs simpy 3 or later (Debian: python3-simpy3).
 usage: python3 simpy_events.py EVENTS"""
 import random
 import sys

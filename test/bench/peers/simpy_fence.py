@@ -2,7 +2,6 @@
 writes are judged under three postures (unprotected, check, fencing). Every hold that begins before the horizon is
 finished and counted, as with end=finish.
 Raced against: BenchmarkCompare of fencekit/lease.
-Needs simpy 3 or later (Debian: python3-simpy3).
 usage: python3 simpy_fence.py TRIALS      counts on standard output, time on standard error"""
 import random
 import sys
@@ -105,13 +104,13 @@ def judge(writes, posture):
 
 def main():
     trials = int(sys.argv[1]) if len(sys.argv) > 1 else 150
-    began = time.perf_counter()
+    began = time.process_time()
     totals = [[0] * 6 for _ in range(3)]
     for seed in range(trials):
         writes = simulate(seed)
         for posture in range(3):
             totals[posture] = [a + b for a, b in zip(totals[posture], judge(writes, posture))]
-    took = time.perf_counter() - began
+    took = time.process_time() - began
     print('attempts aborts unlocked applied destroyed refused', totals)
     print(f'{trials} trials x 3 postures: {took * 1e3:.0f} ms, {took / trials * 1e6:.1f} us per trial', file=sys.stderr)
 

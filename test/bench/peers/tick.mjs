@@ -120,7 +120,7 @@ function run(schedule, posture) {
 
 const trials = +process.argv[2] || 150;
 const totals = [{}, {}, {}];
-const began = process.hrtime.bigint();
+const began = process.cpuUsage();
 for (let seed = 1; seed <= trials; seed++) {
   const schedule = drawSchedule(seed);
   for (let posture = 0; posture < 3; posture++) {
@@ -128,6 +128,7 @@ for (let seed = 1; seed <= trials; seed++) {
     for (const k in m) totals[posture][k] = (totals[posture][k] || 0) + m[k];
   }
 }
-const ms = Number(process.hrtime.bigint() - began) / 1e6;
+const used = process.cpuUsage(began);
+const ms = (used.user + used.system) / 1000;
 console.log(JSON.stringify(totals));
 console.error(`${trials} trials x 3 postures: ${ms.toFixed(0)} ms, ${(ms / trials * 1000).toFixed(1)} us per trial`);
