@@ -97,14 +97,18 @@ func limitText(limit float64) string {
 	return "< " + numfmt.Compact(arith.RoundUp(limit, digits))
 }
 
-// limitsInCell returns the text of a cell that has an upper limit but no estimate.
-func (h *heatmap) limitsInCell(colors chart.Axis, row int) string {
+// limitsInCell returns the text of a cell that has an upper limit but no estimate. It includes a positive lower
+// limit if that fits, so that the other cells need no smaller numbers.
+func (h *heatmap) limitsInCell(colors chart.Axis, row int, fits func(string) bool) string {
 	upper := limitText(colors.InUnit(h.highs[row]))
 	if !h.hasBothLimits(row) {
 		return upper
 	}
-	low := -arith.RoundUp(-colors.InUnit(h.lows[row]), 1) // the cell is small
-	return numfmt.Compact(low) + "–" + strings.TrimPrefix(upper, "< ")
+	low := -arith.RoundUp(-colors.InUnit(h.lows[row]), 1)
+	if both := numfmt.Compact(low) + "–" + strings.TrimPrefix(upper, "< "); fits(both) {
+		return both
+	}
+	return upper
 }
 
 // limitTexts returns the texts of the cells that have only limits. A size of 0 means that there are none.
@@ -114,7 +118,8 @@ func (h *heatmap) limitTexts(pl *chart.Plot, c draw.Canvas, size vg.Length) (tex
 		if kind := h.kind(row, false); size > 0 && (kind == upperLimit || kind == lowerLimit) {
 			limit := h.lowerLimitText(scale.Axis, row)
 			if kind == upperLimit {
-				limit = h.limitsInCell(scale.Axis, row)
+				fits := func(text string) bool { return p.TextStyle(size, p.Ink).Width(text) <= 0.9*r.Size().X }
+				limit = h.limitsInCell(scale.Axis, row, fits)
 			}
 			texts = append(texts, chart.Text{Text: limit, Style: p.TextStyle(size, p.Ink),
 				At: canvas.Toward(r.Min, r.Max, 0.5), Align: canvas.Center, Ground: p.Background})
