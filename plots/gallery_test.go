@@ -182,7 +182,7 @@ func TestFleetingPicturesLookTheSame(t *testing.T) {
 		}
 		a, b := decode(t, fleeting.Bytes()).(*image.RGBA), decode(t, filled.Bytes()).(*image.RGBA)
 		for i := range a.Pix {
-			if far(uint32(a.Pix[i]), uint32(b.Pix[i]), 80) { // an eighth of a pixel each way, and some rounding
+			if max(a.Pix[i], b.Pix[i])-min(a.Pix[i], b.Pix[i]) > 80 { // an eighth of a pixel each way, and some rounding
 				t.Errorf("%s: pixel %d, %d is %d, want about %d", d.name, i%a.Stride/4, i/a.Stride, a.Pix[i], b.Pix[i])
 				break
 			}

@@ -8,9 +8,10 @@ import (
 	"math"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strconv"
 	"testing"
+
+	"fence/internal/lazyregexp"
 )
 
 // CheckPicture is like [Check] for a PNG or an SVG, and allows for rounding. If the pictures differ, it leaves got in a
@@ -77,7 +78,7 @@ func decode(t testing.TB, data []byte) image.Image {
 	return picture
 }
 
-var number = regexp.MustCompile(`-?\d+(?:\.\d+)?(?:e[+-]\d+)?`)
+var number = lazyregexp.New(`-?\d+(?:\.\d+)?(?:e[+-]\d+)?`)
 
 // differentSVG says how two drawings differ: all but numbers must be equal, and those to a hundredth of a point.
 func differentSVG(got, want []byte) string {
