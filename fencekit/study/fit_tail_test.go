@@ -115,7 +115,8 @@ func TestFitTailDescribesAnyTail(t *testing.T) {
 }
 
 func TestFitTailPicture(t *testing.T) {
-	golden.CheckPicture(t, "testdata/fitted_tail.png", frame.Must(Read(drawnLog).FitTail("pause").DPI(110).Bytes("png")))
+	f := Read(drawnLog).FitTail("pause").DPI(110)
+	golden.CheckPicture(t, "testdata/fitted_tail.png", frame.Must(f.Bytes("png")))
 }
 
 func TestFitTailRefuses(t *testing.T) {

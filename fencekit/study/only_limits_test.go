@@ -64,7 +64,8 @@ func TestReadersGetNoEstimateWithoutMeaning(t *testing.T) {
 
 	row := slices.Index(lacksMeaning(t, sweep, yearly), true)
 	x := sweep.Frame().Limits(yearly, row)
-	if rate := fencekit.ReadRareRate(sweep.Frame(), lease.UnlockedApplied, row); rate.IsFirm() || !rate.HasEnoughHits() {
+	rate := fencekit.ReadRareRate(sweep.Frame(), lease.UnlockedApplied, row)
+	if rate.IsFirm() || !rate.HasEnoughHits() {
 		t.Errorf("sentences get %+v", rate)
 	}
 	wide := sweep.Where("lease", fmt.Sprintf("%gms", sweep.Floats("lease_ms")[row]))
