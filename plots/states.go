@@ -69,12 +69,12 @@ func (f *Figure) SliderPicture() (sliderhtml.Picture, error) {
 
 // nameHiddenLines reserves space for the names of the lines that only other states have. Without it, the data area
 // would change its width between states.
-func (g grouping) nameHiddenLines(pl *chart.Plot) {
-	if g.facets.States == 0 {
+func (d *curvesData) nameHiddenLines(pl *chart.Plot) {
+	if d.facets.States == 0 {
 		return
 	}
-	shown := sliceutil.Map(g.in(pl), g.legendName)
-	for _, name := range sliceutil.Distinct(sliceutil.Map(g.series, g.legendName)) {
+	shown := sliceutil.Map(d.in(pl), d.legendName)
+	for _, name := range d.lineNames {
 		if !slices.Contains(shown, name) {
 			pl.NameLine(name, nil, Style{})
 		}
