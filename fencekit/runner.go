@@ -276,5 +276,8 @@ func (r *runner) result() []row {
 			rows[i].baselineSetup = &setup{other, other.Postures[s.baseline.id.index]}
 		}
 	}
+	for _, s := range r.series {
+		s.products = nil // the rows have them now; see takePairingNotes
+	}
 	return rows
 }

@@ -49,6 +49,18 @@ func (p *pairedProducts) merge(o *pairedProducts) {
 	}
 }
 
+// takePairingNotes returns a column that has the [row.pairingNotes] of the rows. It releases their products, which
+// take more memory than all their other sums.
+func takePairingNotes(rows []row) frame.Column {
+	f := frame.Must(frame.New(frame.Bools("pairing", make([]bool, len(rows)))))
+	f = f.WithNotes(func(i int) []frame.Note {
+		notes := rows[i].pairingNotes()
+		rows[i].products = nil
+		return notes
+	})
+	return frame.Must(f.Column("pairing"))
+}
+
 // pairingNotes returns the notes [evidence.MeanSquare] and [evidence.Correlation] of a row of plain trials.
 func (r *row) pairingNotes() (notes []frame.Note) {
 	if r.uncounted(lease.Aborted) == 0 {

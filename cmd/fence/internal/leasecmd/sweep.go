@@ -97,6 +97,9 @@ func sweepOf(a *cli.App, cmd *cobra.Command, w wants, s shown,
 			if err := m.checkPace(e); err != nil {
 				return err
 			}
+			if len(m.args.Combinations) > largeGrid {
+				defer cli.LimitMemory()()
+			}
 			e.Progress = trialProgress(a, e)
 			f, err := experiment(a.Ctx, m, *e)
 			return s.write(m, e, f, err)
@@ -229,3 +232,6 @@ func (m *model) chooseBrief(h *heat) bool {
 	}
 	return o.WantsBrief()
 }
+
+// largeGrid is the number of combinations above which a heap that grows to twice what is in use may approach 1 GB.
+const largeGrid = 20_000

@@ -5,15 +5,11 @@ import (
 	"math/rand/v2"
 	"os"
 	"os/exec"
-	"path/filepath"
-	"runtime/debug"
 	"strings"
-	"syscall"
 	"testing"
 
 	"fence/cmd/fence/internal/cli"
 	. "fence/cmd/fence/internal/clitest"
-	"fence/internal/testenv"
 )
 
 // BenchmarkAudit runs the program on one core, on a million events of several shapes. A shape is a few lines that are
@@ -29,7 +25,7 @@ func BenchmarkAudit(b *testing.B) {
 	const writes = "%[1]d|S|applied|id=w%[3]d by=WHO obj=x token=%[3]d\n"
 	const healthy = turn + writes + "%[1]d|WHO|end|lock=L\n%[1]d|svc|release|lock=L of=WHO\n"
 	const workers = "%[1]d,WHO,grant,L,%[3]d\n%[1]d,WHO,applied,L,%[3]d\n%[1]d,WHO,release,L,%[3]d\n"
-	program := builtProgram(b)
+	program := BuiltProgram(b)
 	b.Chdir(b.TempDir())
 	for _, shape := range []struct{ name, lines string }{
 		{"one-lock", strings.ReplaceAll(healthy, "WHO", "A")},
@@ -59,7 +55,7 @@ func BenchmarkAudit(b *testing.B) {
 			}
 			for _, flags := range []string{"--format=table", "--format=md --all", "--format=json --all"} {
 				b.Run(flags, func(b *testing.B) {
-					forgetOwnPeak(b)
+					ForgetOwnPeak(b)
 					var most float64
 					for b.Loop() {
 						cmd := exec.Command(program, Words("audit big.log "+flags)...)
@@ -69,32 +65,11 @@ func BenchmarkAudit(b *testing.B) {
 						if err := cmd.Run(); err != nil && cmd.ProcessState.ExitCode() != cli.ExitFound {
 							b.Fatalf("%v: %s", err, &said)
 						}
-						most = max(most, peakMegabytes(cmd))
+						most = max(most, PeakMegabytes(cmd))
 					}
 					b.ReportMetric(most, "MB")
 				})
 			}
 		})
 	}
-}
-
-// builtProgram builds fence. Only a process of its own shows how much memory a command takes.
-func builtProgram(b *testing.B) string {
-	program := filepath.Join(b.TempDir(), "fence")
-	if out, err := testenv.Go("build", "-o", program, "../..").CombinedOutput(); err != nil {
-		b.Fatalf("%v: %s", err, out)
-	}
-	return program
-}
-
-// forgetOwnPeak keeps earlier benchmarks out of the figure: Linux starts the peak memory of a child at its parent's.
-func forgetOwnPeak(b *testing.B) {
-	debug.FreeOSMemory()
-	if err := os.WriteFile("/proc/self/clear_refs", []byte("5"), 0o600); err != nil {
-		b.Fatal(err)
-	}
-}
-
-func peakMegabytes(ended *exec.Cmd) float64 {
-	return float64(ended.ProcessState.SysUsage().(*syscall.Rusage).Maxrss) * 1024 / 1e6
 }

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	. "fence/cmd/fence/internal/clitest"
 )
 
 // BenchmarkAuditOfNoise runs the program on 1 GB with 1,000 lines that matter, beside grep -E for the phrases of those
@@ -20,15 +22,15 @@ func BenchmarkAuditOfNoise(b *testing.B) {
 	const phrases = "attempting to acquire leader lease|successfully (acquired|renewed) lease|failed to renew lease|" +
 		"[Ll]eader ?election lost|error retrieving resource lock|Failed to update (lock|lease)|Requested to terminate|" +
 		"session lock|leader with the lock|[Dd]emoting self|Lock owner|lock will be held at most until|Task finished, lock"
-	program, log := builtProgram(b), filepath.Join(b.TempDir(), "pod-a.log")
+	program, log := BuiltProgram(b), filepath.Join(b.TempDir(), "pod-a.log")
 	noisyLog(b, log, 1000)
-	forgetOwnPeak(b)
+	ForgetOwnPeak(b)
 	timed := func(want string, command ...string) (took time.Duration, megabytes float64) {
 		cmd, start := exec.Command(command[0], command[1:]...), time.Now()
 		if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), want) {
 			b.Fatalf("%v: %s", err, out)
 		}
-		return time.Since(start), peakMegabytes(cmd)
+		return time.Since(start), PeakMegabytes(cmd)
 	}
 	var ours, theirs time.Duration
 	var most float64

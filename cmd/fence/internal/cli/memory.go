@@ -1,4 +1,4 @@
-package logcmd
+package cli
 
 import (
 	"runtime/debug"
@@ -15,12 +15,10 @@ func roomFor(live int64) int64 {
 	return max(usual, live*6/5)
 }
 
-// limitMemory makes the collector work before the heap outgrows 1 GB, which a million events and their story nearly
-// fill. The limit stays above what is in use, since the collector would otherwise run all the time on a larger log.
-// Far below the limit it works less often than usual, since an audit keeps most of what it allocates.
-func limitMemory() (restore func()) {
+// LimitMemory makes the collector work before the heap outgrows 1 GB, which the largest logs and grids nearly fill.
+// The limit stays above what is in use, since the collector would otherwise run all the time on a larger input.
+func LimitMemory() (restore func()) {
 	before, done := debug.SetMemoryLimit(-1), make(chan struct{})
-	percent := debug.SetGCPercent(400)
 	go func() {
 		live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 		var most int64 // memory that the process has needed once is not worth saving afterwards
@@ -38,6 +36,5 @@ func limitMemory() (restore func()) {
 	return func() {
 		done <- struct{}{}
 		debug.SetMemoryLimit(before)
-		debug.SetGCPercent(percent)
 	}
 }
