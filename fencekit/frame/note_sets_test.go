@@ -55,7 +55,8 @@ func randomStep(r *rand.Rand, n *cellNotes, want plainNotes) (*cellNotes, plainN
 		})
 	case 2:
 		chosen := mapped(sliceutil.UpTo(1+r.IntN(rows+3)), func(int) int { return r.IntN(rows+1) - 1 })
-		return n.gather(chosen), picked(append(plainNotes{nil}, want...), mapped(chosen, func(i int) int { return i + 1 }))
+		afterEmpty := append(plainNotes{nil}, want...)
+		return n.gather(chosen), mapped(chosen, func(row int) []Note { return afterEmpty[row+1] })
 	case 3:
 		chosen := r.Perm(rows)[:min(rows, 1+r.IntN(3))]
 		return n.pick(chosen), picked(want, chosen)
@@ -89,7 +90,8 @@ func TestNotesEqualPlainListsAndHoldNothingOfOtherRows(t *testing.T) {
 				continue
 			}
 			all := sliceutil.Distinct(slices.Concat(want...))
-			forms := sliceutil.Distinct(mapped(all, func(n Note) Note { return Note{Kind: n.Kind, InCaption: n.InCaption} }))
+			formOf := func(n Note) Note { return Note{Kind: n.Kind, InCaption: n.InCaption} }
+			forms := sliceutil.Distinct(mapped(all, formOf))
 			if len(n.sets.notes) != len(all) || len(n.sets.forms) != len(forms) {
 				t.Fatalf("seed %d, step %d: holds %d notes in %d forms, want %d in %d", seed, step,
 					len(n.sets.notes), len(n.sets.forms), len(all), len(forms))
