@@ -215,13 +215,16 @@ func (o origin) without(keys ...string) (members []jsonobject.Member) {
 
 // text returns the value of a member as text, or "" if there is none.
 func (o origin) text(key string) string {
-	for _, m := range o.without() {
+	if o == "" {
+		o = originOf(o.without()...)
+	}
+	for name, value := range jsonobject.Members(string(o)) { // the lists of swept values come late, and may be long
 		switch {
-		case m.Key != key || m.Value == "null":
-		case strings.HasPrefix(m.Value, `"`):
-			return jsonobject.Unquote(m.Value)
+		case name != key || value == "null":
+		case strings.HasPrefix(value, `"`):
+			return jsonobject.Unquote(value)
 		default:
-			return m.Value
+			return value
 		}
 	}
 	return ""
