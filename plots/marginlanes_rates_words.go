@@ -49,10 +49,8 @@ func (x statedRate) value(format func(float64) string) string {
 	switch x.known {
 	case rateZero:
 		return format(0)
-	case rateBelow:
+	case rateBelow, rateBetween:
 		return "< " + format(ratetext.RoundUp(x.High))
-	case rateBetween:
-		return format(ratetext.RoundDown(x.Low)) + " to " + format(ratetext.RoundUp(x.High))
 	case rateEstimated:
 		return format(x.Estimate)
 	}
@@ -99,12 +97,9 @@ func (x statedRate) detail(format func(float64) string) string {
 	case rateBelow:
 		return "upper limit; no estimate"
 	case rateBetween:
-		return "95 % interval; no estimate"
+		return "upper limit; at least " + format(ratetext.RoundDown(x.Low))
 	case rateEstimated:
-		low, high := format(x.Low), format(x.High)
-		if low == high {
-			return "interval within rounding"
-		}
+		low, high := format(ratetext.RoundDown(x.Low)), format(ratetext.RoundUp(x.High))
 		return "interval: " + strings.TrimSuffix(low, " %") + " to " + high
 	}
 	return "not measured"
@@ -124,7 +119,7 @@ func (r rateCurves) abortClause() string {
 		return "the share of aborted writes is unknown"
 	case rateZero:
 		return "no write is aborted"
-	case rateBelow:
+	case rateBelow, rateBetween:
 		return "at most " + percentText(ratetext.RoundUp(r.aborts.High)) + " of writes are aborted"
 	}
 	if share := r.aborts.Estimate / 100; share > 1e-15 && share < 1e-6 { // a percentage would need a power of ten
@@ -154,7 +149,7 @@ func (r rateCurves) harmClause() string {
 		return text
 	case x.Low >= 1: // both limits have the same unit
 		return "work is destroyed " + ratetext.Number(ratetext.RoundDown(x.Low)) + " to " + oftenAtMost(x.High)
-	case x.Low > 0:
+	case x.Low > x.High/1000: // a lower limit that is further away says nothing
 		return "work is destroyed between " + often(x.Low) + " and " + oftenAtMost(x.High)
 	}
 	return "work is destroyed at most " + oftenAtMost(r.harm.High)
