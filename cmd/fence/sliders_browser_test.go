@@ -223,14 +223,14 @@ func (b *tab) showsMarkupAsText(t *testing.T) {
 	}
 }
 
-// swapTimes moves the sliders once in each frame, and returns how many milliseconds each swap and its layout took.
+// swapTimes moves both sliders once in each frame, and returns how many milliseconds each swap and its layout took.
 const swapTimes = `(async () => {
-	const times = [];
+	const times = [], [first, second] = all("input").map(input => Number(input.max) + 1);
 	for (let i = 0; i < 150; i++) {
 		await new Promise(requestAnimationFrame);
 		const begun = performance.now();
-		all("input")[1].value = i % 10;
-		slide(i * 7 % 15);
+		all("input")[1].value = i % second;
+		slide(i * 11 % first);
 		all("svg")[0].getBBox();
 		times.push(performance.now() - begun);
 	}
@@ -241,6 +241,19 @@ const swapTimes = `(async () => {
 func TestLatencyOfSliders(t *testing.T) {
 	table := sliderSweep(t, "lease=3s..17s/1s", "clients=2..11/1", "margin=0s..2.5s/100ms", "trials=10")
 	table.Plot("margin", "unlocked_applied_per_trial").By("posture").Slider("lease", "clients").Save("plot.html")
+	checkSwapTimes(t, "plot.html")
+}
+
+// TestLatencyOfMargin is for make latency too. Each step changes the margin and the lease, and so all of the picture.
+func TestLatencyOfMargin(t *testing.T) {
+	t.Chdir(t.TempDir())
+	t.Setenv(sweepcache.Env, "off")
+	study.Margin("lease=6s..14s/2s", "think=exp(30s)", "work=uniform(1s,4s)", "gap=250ms", "pause=pareto(400ms,2.2)",
+		"pause-rate=0.001", "trials=10000").Save("margin.html")
+	checkSwapTimes(t, "margin.html")
+}
+
+func checkSwapTimes(t *testing.T, file string) {
 	check := func(browser string, times []float64) {
 		t.Logf("%s: median %.1f ms, 95th percentile %.1f ms", browser, times[75], times[142])
 		if times[75] > 17 {
@@ -248,10 +261,10 @@ func TestLatencyOfSliders(t *testing.T) {
 		}
 	}
 	b := newTab(t)
-	b.openSliders(t, "plot.html", 1280, "light")
+	b.openSliders(t, file, 1280, "light")
 	check("Chromium", awaited[[]float64](t, b, swapTimes))
 	fox := newFirefox(t)
-	fox.open(t, "plot.html")
+	fox.open(t, file)
 	inFirefox[bool](t, fox, sliderWords)
 	check("Firefox", inFirefox[[]float64](t, fox, swapTimes))
 }
