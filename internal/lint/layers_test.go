@@ -22,7 +22,7 @@ var layers = []struct {
 	{"tables", "fencekit/frame fencekit/trace fencekit/dist fencekit/clock fencekit/interval fencekit/graph " +
 		"fencekit/logical fencekit/steps fencekit/recordings fencekit/clocksync/ntplog fencekit/internal", false},
 	{"engines", "fencekit/lease fencekit/sim fencekit/protocol fencekit/renewal fencekit/audit fencekit/export " +
-		"fencekit/spans fencekit/internal/applog", false},
+		"fencekit/spans fencekit/internal/applog fencekit/internal/marginwindow", false},
 	{"families", "fencekit/*", true},
 	{"experiments", "fencekit fencekit/sweepspec fencekit/captions fencekit/claims fencekit/families fencekit/lesson " +
 		"test/bench/lanelogs", false},
