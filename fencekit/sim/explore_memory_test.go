@@ -29,7 +29,8 @@ func TestAnExplorationStopsAtItsMemoryLimit(t *testing.T) {
 	defer func(limit int64) { leastMemory = limit }(leastMemory)
 	leastMemory = 1_000_000
 	explore := func(n int, maxStates int64) *Exploration {
-		s := Space{MaxStates: maxStates, Properties: []Property{{Name: "any", Always: func(*View) error { return nil }}}}
+		anything := Property{Name: "any", Always: func(*View) error { return nil }}
+		s := Space{MaxStates: maxStates, Properties: []Property{anything}}
 		for i := range n {
 			s.Nodes = append(s.Nodes, Node{Name: fmt.Sprint("P", i), New: func() Process { return &greeter{n} }})
 		}
