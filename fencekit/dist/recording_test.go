@@ -67,7 +67,8 @@ func TestReadRecordingErrors(t *testing.T) {
 		{"d_ms,d_ms\n1,2\n", "", `f.csv: 2 columns are called "d_ms", want one`},
 		{"n,d_ms\n1,2\n# x\n2,soon\n", "", `f.csv:4:3: column d_ms: "soon" is not a number`},
 		{"n,d_ms\n1,\n", "",
-			"f.csv:2:3: column d_ms: the cell is empty; fill in the duration, or delete the row if nothing happened then"},
+			"f.csv:2:3: column d_ms: the cell is empty; fill in the duration, " +
+				"or delete the row if nothing happened then"},
 		{"d_ms\n1\n-2\n", "", "f.csv:3:1: column d_ms: -2 is below 0"},
 		{"d_ms\n1\n-2.5\n", "", "f.csv:3:1: column d_ms: -2.5 is below 0"},
 		{"d_ms\nNaN\n", "", "f.csv:2:1: column d_ms: NaN is not a finite number"},

@@ -51,8 +51,9 @@ func (t *Reader) checkUnitRow(sample []Row) error {
 	if example == "" {
 		return nil
 	}
+	line := textfile.Clip(strings.TrimSpace(first.text))
 	return &Error{Line: first.Line, Column: 1, Reason: fmt.Sprintf("%q is a row of units; delete it, and write each "+
-		"unit in the name of its column, as in %q", textfile.Clip(strings.TrimSpace(first.text)), textfile.Clip(example))}
+		"unit in the name of its column, as in %q", line, textfile.Clip(example))}
 }
 
 // otherUnit matches common units other than those of time.

@@ -102,7 +102,8 @@ func (t *Reader) watchLastRow(row Row, label int) {
 	t.hasRowCalledSum = true
 	t.ambiguous = nil
 	hasTime := slices.ContainsFunc(row.Cells, func(c Cell) bool { return c.figure() && !c.numeric() })
-	hasAmount := slices.ContainsFunc(row.Cells, func(c Cell) bool { return c.numeric() || IsNumber(withoutUnit(c.Text)) })
+	isAmount := func(c Cell) bool { return c.numeric() || IsNumber(withoutUnit(c.Text)) }
+	hasAmount := slices.ContainsFunc(row.Cells, isAmount)
 	if t.in.KeepRows || t.in.KeepTotals || t.rows == 0 || isUsualName || hasTime || !hasAmount {
 		return
 	}
