@@ -199,8 +199,8 @@ func (c Cell) priceNotes(high float64, in frame.Column) []frame.Note {
 	}
 	price := assumption
 	price.Size = ratetext.RoundUp(without / high)
-	price.Fact += "; without the fit, the upper limit of " + formatLimit(high) + " for " + in.Heading().Words +
-		" would be " + formatLimit(without)
+	price.Fact += "; without the fit, the upper limit for " + in.Heading().Words + " would be " + formatLimit(without) +
+		", or " + ratetext.Number(without/high) + " times as high"
 	return evidence.CaveatNotes(price)
 }
 
