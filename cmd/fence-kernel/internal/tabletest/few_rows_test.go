@@ -73,7 +73,9 @@ func BenchmarkSixRows(b *testing.B) {
 			_ = t.String()
 			frame.Must(t.Bytes("html"))
 		}},
-		{"plot", func(t study.Table) { check(t.Plot("margin", "abort_pct").By("posture").EncodeScreen(io.Discard, 2)) }},
+		{"plot", func(t study.Table) {
+			check(t.Plot("margin", "abort_pct").By("posture").EncodeScreen(io.Discard, 2))
+		}},
 	} {
 		b.Run(c.name, func(b *testing.B) {
 			var ofTaken, ofAlone time.Duration
