@@ -54,6 +54,7 @@ type reading struct {
 	ofService   bool                 // outages of a service are wanted
 	mixed       bool                 // it has the lines of several processes that ran side by side
 	requests    bool                 // the durations are those of requests
+	isGauge     bool                 // the durations are the values that a sampled gauge held
 	slowRequest time.Duration        // the longest request that etcd has logged
 }
 

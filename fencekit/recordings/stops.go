@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/fencekit/internal/durationtable"
 	"fence/internal/arith"
 	"fence/internal/input/filename"
 )
@@ -33,6 +34,11 @@ type Stops struct {
 	// Processes has a recording for each process, if the lines of the file name several. The fields above then pool
 	// them, as if they had run one after another.
 	Processes []Stops
+	// Fitted asks package renewal to fit a tail to the stops, as fit(X) does.
+	Fitted bool
+	// AsFit is the name with which the loaders set Fitted, such as fit(gc.csv,pause_ms). It is empty for a sampled
+	// gauge, which cannot be fitted.
+	AsFit string
 }
 
 // A Stop is one pause or outage, or several that the recording does not tell apart.
@@ -46,8 +52,9 @@ type Stop struct {
 // Unbounded is the Most of a stop of which only the Least is known: the bucket +Inf.
 const Unbounded time.Duration = math.MaxInt64
 
-// LoadPauses reads the pauses of one process. File and recorded are as for [Load]. If no file has the name, it may be a pattern such
-// as gc.log*, for the rotated logs of one process. It is an error if neither the file nor recorded gives the time observed.
+// LoadPauses reads the pauses of one process. File and recorded are as for [Load], and fit(X) sets [Stops.Fitted].
+// If no file has the name, it may be a pattern such as gc.log*, for the rotated logs of one process. It is an error if
+// neither the file nor recorded gives the time observed.
 func LoadPauses(file string, open Opener, recorded time.Duration) (Stops, error) {
 	return request{role: pauses, ofProcess: true, recorded: recorded}.stops(file, open)
 }
@@ -67,10 +74,34 @@ func (q request) stops(text string, open Opener) (Stops, error) {
 	if err != nil {
 		return Stops{}, err
 	}
-	if r.processes != nil {
-		return r.pooledStops()
+	if err := r.checkFit(text); err != nil {
+		return Stops{}, err
 	}
-	return r.stops()
+	complete := r.stops
+	if r.processes != nil {
+		complete = r.pooledStops
+	}
+	s, err := complete()
+	if err != nil {
+		return Stops{}, err
+	}
+	s.Fitted = asksForFit(text)
+	if !r.isGauge {
+		s.AsFit = filename.AsFit(durationtable.FileText(name, column))
+	}
+	return s, nil
+}
+
+// asksForFit reports whether the argument of a loader is fit(…), and not a file with such a name.
+func asksForFit(text string) bool { return filename.IsFit(filename.AsDist(text)) }
+
+// checkFit returns an error if the argument of a loader asks for a fit that cannot be right for the reading.
+func (r *reading) checkFit(text string) error {
+	if r.isGauge && asksForFit(text) {
+		return fmt.Errorf("%s is a sampled gauge, which shows only one duration per window, but a fit needs them all; "+
+			"give a log, or use file(...)", r.Name)
+	}
+	return nil
 }
 
 // fileAndColumn leaves the syntax of file(X,COLUMN) to package dist, and has it read nothing.
@@ -78,7 +109,7 @@ func fileAndColumn(text string) (name, column string, err error) {
 	d, err := dist.Parser{Read: func(n, c string) (dist.Source, error) {
 		name, column = n, c
 		return dist.Source{Recording: dist.Recording{Name: n, Durations: []time.Duration{0}}}, nil
-	}}.Parse(filename.AsDist(text))
+	}}.Parse(filename.AsFile(text))
 	if err == nil && !strings.HasSuffix(d.String(), ")") {
 		err = errors.New("a factor applies only to a distribution that is drawn from, as in fence compare --pause")
 	}

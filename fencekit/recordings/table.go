@@ -47,6 +47,7 @@ func (r *reading) readTable(from io.Reader, q request) error {
 func (r *reading) takeTable(t *durationtable.Table, q request) error {
 	r.Column, r.Recorded, r.ofProcess = t.Column, cmp.Or(q.recorded, r.Recorded), q.ofProcess
 	r.stated, r.elapsed, r.requests, r.times = r.Recorded > 0, t.Sampled, t.Requests, t.Stamps
+	r.isGauge = t.IsGauge
 	r.doubts = slices.DeleteFunc([]string{t.Remark, t.Stamps.Unread}, func(remark string) bool { return remark == "" })
 	for _, o := range t.Omitted {
 		r.omitted = append(r.omitted, dist.Omission(o))

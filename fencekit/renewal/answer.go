@@ -14,10 +14,14 @@ import (
 // Answer says in a paragraph each whether the lease holds, what loses it, and what was not considered. The
 // Doubts follow the first paragraph, with absolute paths shortened.
 func (a *Advice) Answer() []string {
-	all := a.withoutFolders(slices.Concat([]string{a.verdict()}, a.Doubts, a.summaries()))
-	if now := a.Options[0]; now.StepDowns.Estimate > 0 {
-		all = append(all, a.aboutStepDowns(now))
+	all := slices.Concat([]string{a.verdict()}, a.Doubts, a.summaries())
+	if text := a.aboutStepDowns(a.Options[0]); text != "" {
+		all = append(all, text)
 	}
+	if text := textutil.Paragraph(a.Assessment.FitCaveat, a.Assessment.FitHint); text != "" {
+		all = append(all, text)
+	}
+	all = a.withoutFolders(all)
 	return append(all, a.Assessment.Omitted)
 }
 
@@ -25,7 +29,7 @@ func (a *Advice) verdict() string {
 	switch {
 	case a.Doubts == nil:
 		return a.verdictOnCounted()
-	case a.Options[0].Lost.Estimate == 0:
+	case a.today.allLosses().recorded() == 0:
 		return "The recording cannot say whether the lease holds. Part of the recording was not counted, " +
 			"and could change the answer."
 	}
@@ -37,10 +41,12 @@ func (a *Advice) verdictOnCounted() string {
 	lost, all := a.Options[0].Lost, a.today.allLosses()
 	enough := lost.High <= cmp.Or(a.Target, 1) && !a.doubted()
 	switch {
-	case enough && a.today.outages.canStop && a.today.withOutages(unreachable).allLosses().estimate() > lost.Estimate:
+	case enough && a.dependsOnKind():
 		return fmt.Sprintf("Whether the lease holds depends on the kind of outage. If %s, "+
 			"it is lost at most %s times a year (95 %% confidence).", a.outageKind().condition(),
 			Yearly(ratetext.RoundUp(lost.High)))
+	case a.HasOnlyLimits(lost):
+		return a.verdictOnLimits()
 	case lost.High == 0:
 		return "The lease holds for jobs of this length, as long as nothing pauses."
 	case lost.Estimate == 0 && a.doubted():
@@ -56,7 +62,7 @@ func (a *Advice) verdictOnCounted() string {
 	}
 	var causes []string
 	for i, name := range []string{"pauses", "outages of the lock service", "job overruns"} {
-		if a.today.losses(a.today.causes()[i]).estimate() > 0 {
+		if a.today.losses(a.today.causes()[i]).recorded() > 0 {
 			causes = append(causes, name)
 		}
 	}
@@ -86,7 +92,22 @@ func (a *Advice) verdictOnCounted() string {
 		Yearly(lost.Low), Yearly(lost.High))
 }
 
+// dependsOnKind reports whether outages in which requests fail would change the verdict.
+func (a *Advice) dependsOnKind() bool {
+	if !a.today.outages.canStop {
+		return false
+	}
+	worst := a.today.withOutages(unreachable).allLosses()
+	missesTarget := a.outages.isFitted() && worst.interval().High > cmp.Or(a.Target, 1)
+	return missesTarget || worst.recorded() > a.today.allLosses().recorded()
+}
+
+// aboutStepDowns returns a paragraph on the step-downs, or "" if the recordings have none.
 func (a *Advice) aboutStepDowns(o Option) string {
+	hasOnlyLimits := a.HasOnlyLimits(o.StepDowns)
+	if o.StepDowns.Estimate == 0 || hasOnlyLimits && o.StepDowns.Low == 0 {
+		return ""
+	}
 	about, without := "about", "for an unbounded time"
 	if Yearly(o.Least) != Yearly(o.Lost.Estimate) {
 		about = "up to"
@@ -97,6 +118,9 @@ func (a *Advice) aboutStepDowns(o Option) string {
 	event := "The leader steps down"
 	if a.Lease.suspends() {
 		event = "The holder is suspended"
+	}
+	if hasOnlyLimits {
+		return event + " " + a.often(o.StepDowns) + " (95 % confidence). A fence does not help with step-downs."
 	}
 	return fmt.Sprintf("%s %s %s. The 95 %% confidence interval is %s to %s times a year. "+
 		"These step-downs leave no leader %s. A fence does not help with step-downs.",
@@ -155,8 +179,8 @@ func (a *Advice) assumedOutages() string {
 	}
 	other := a.outageKind().opposite()
 	result := "no recorded fault ends the lease"
-	if lost := a.today.withOutages(other).allLosses().estimate(); lost > 0 {
-		result = "the lease is lost about " + ratetext.Often(lost)
+	if lost := a.today.withOutages(other).allLosses().interval(); lost.Estimate > 0 || a.HasOnlyLimits(lost) {
+		result = "the lease is lost " + a.often(lost)
 	}
 	return fmt.Sprintf("The figures assume that %s in an outage. If %s (--outage-kind %s), %s.",
 		a.outageKind().condition(), other.condition(), other, result)
@@ -184,7 +208,11 @@ func (a *Advice) Proposal() (text, price string) {
 		return a.whyNoSettings(), ""
 	}
 	same, then := a.Proposed.Phrase() == a.given.asConfigured().Phrase(), a.Options[len(a.Options)-1]
-	figure := "They lose the lease at most " + ratetext.Often(then.Lost.High) + " (95 % confidence)."
+	atMost := ratetext.Often
+	if a.HasOnlyLimits(then.Lost) { // as in the tables
+		atMost = ratetext.OftenAtMost
+	}
+	figure := "They lose the lease at most " + atMost(then.Lost.High) + " (95 % confidence)."
 	if then.Lost.High == 0 {
 		figure = "Every job of the given length ends in time."
 	} else if then.Lost.Low == then.Lost.High {
@@ -196,12 +224,15 @@ func (a *Advice) Proposal() (text, price string) {
 	}
 	if a.today.outages.canStop && then.Lost.High > 0 {
 		worst := a.proposed.withOutages(unreachable).allLosses().interval()
-		figure = "With either kind of outage, they lose the lease at most " + ratetext.Often(worst.High) +
+		figure = "With either kind of outage, they lose the lease at most " + atMost(worst.High) +
 			" (95 % confidence)."
 	}
 	switch {
 	case !a.canShow():
 		text += " survive " + a.unproven()
+		if a.isFitted() {
+			text += " They also allow for the fitted tail."
+		}
 	case a.Proposed.ClientOption != a.Lease.ClientOption:
 		text += " meet the target, but only with the added client option. " + figure
 	case same && !a.mayShorten():
@@ -263,6 +294,9 @@ func (a *Advice) whyNoSettings() string {
 	if a.Lease.MaxSection > 0 {
 		text += " and a max.poll.interval.ms of " + inMillis(a.Lease.rules().longestSection())
 	}
+	if a.isFitted() {
+		text += ". The fitted tail is heavy or uncertain; a longer recording may help"
+	}
 	return text + "."
 }
 
@@ -287,14 +321,17 @@ const onlyAFence = "If the holder pauses between a check and its write, only a f
 // Sentence says whether a fence is needed, and why.
 func (a *Advice) Sentence() string {
 	now, look := a.Options[0].Stale, a.Options[1].Stale
+	isUnseen := now.Estimate == 0 || a.HasOnlyLimits(now) && now.Low == 0
 	switch {
 	case !a.KnowsStale():
 		return "Whether you need a fence depends on the pauses of the holder; outages alone do not show it."
-	case now.Estimate == 0 && a.Doubts != nil:
+	case isUnseen && a.Doubts != nil:
 		return "Whether you need a fence depends on the part of the recording that was not counted."
-	case now.Estimate == 0 && a.pauses.records == nil:
+	case isUnseen && a.pauses.records == nil:
 		return "Whether you need a fence depends on the pauses of the holder, which were not considered."
-	case now.Estimate == 0:
+	case a.HasOnlyLimits(now):
+		return a.fenceOnLimits()
+	case isUnseen:
 		return a.withoutLongPauses()
 	}
 	// The rates count incidents. Each can have many stale writes.
@@ -308,7 +345,7 @@ func (a *Advice) Sentence() string {
 		text += fmt.Sprintf(". At worst, they happen every %s (%s)", ratetext.Years(1/now.High),
 			ratetext.Often(now.High))
 	}
-	if look.Estimate > 0 && look.Estimate < now.Estimate/2 {
+	if look.Estimate > 0 && look.Estimate < now.Estimate/2 && !a.HasOnlyLimits(look) {
 		text += fmt.Sprintf(". With an expiry check before each write, they happen about every %s",
 			ratetext.Years(1/look.Estimate))
 		if look.High > 1.05*look.Estimate {

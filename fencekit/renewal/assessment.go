@@ -100,6 +100,9 @@ type Assessment struct {
 	ApplyWith  string // how to apply the settings, if there is a proposal to paste
 	IfRuledOut string // a sentence on the client option that would shorten the proposal, or ""
 
+	FitCaveat string // sentences on what a fitted tail assumes, with the upper limit without it; "" without a fit
+	FitHint   string // a sentence that offers fit(X) for a recording that is too short for the target, or ""
+
 	MissesDeadline bool // a recorded pause loses the current lease if it begins during a renewal request
 	Corrected      bool // the system does not use the current settings as they are
 }

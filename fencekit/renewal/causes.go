@@ -157,6 +157,7 @@ func (t *trial) late(c *cause, both chances, sent func(time.Duration) float64) r
 	}
 	r := c.incidentsWith(func(d time.Duration) float64 { return c.share(both, d) * sent(d) })
 	r.heaviest *= sent(Year) // a longer pause is likelier to have a write fall due
+	r.fitted.heaviest *= sent(Year)
 	return r
 }
 
@@ -179,7 +180,7 @@ func (t *trial) stepDowns() (r rate, seconds float64) {
 			return alone(d) * c.without(d)
 		}
 		r = r.plus(c.count(stops.lost, byIncidents, alone))
-		seconds += c.count(stops.lost, byStretches, without).estimate()
+		seconds += c.estimate(stops.lost, byStretches, without)
 	}
 	return r, seconds
 }

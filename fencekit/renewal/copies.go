@@ -22,6 +22,8 @@ func distinct(given []recordings.Stops) (all []recordings.Stops, remarks []strin
 		}
 		var added []recordings.Stops // the processes of one file differ by their names
 		for _, s := range processes {
+			s.Fitted = file.Fitted
+			s.AsFit = file.AsFit
 			all = slices.DeleteFunc(all, func(other recordings.Stops) bool {
 				both, overlap := merge(other, s)
 				if overlap {
@@ -52,6 +54,7 @@ func merge(a, b recordings.Stops) (both recordings.Stops, overlap bool) {
 	default:
 		both, overlap = fuller(a, b)
 	}
+	both.Fitted = a.Fitted || b.Fitted
 	both.Doubt = cmp.Or(a.Doubt, b.Doubt)
 	both.Remarks = sliceutil.Distinct(slices.Concat(a.Remarks, b.Remarks))
 	both.Omitted = slices.Concat(a.Omitted, b.Omitted)

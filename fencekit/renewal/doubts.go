@@ -25,6 +25,9 @@ func (a *Advice) doubts(proposed *trial) []string {
 		p, o, w := proposed.withOutages(unreachable).harmlessBelow(a.LongestTotal)
 		pauses, outages, work = min(pauses, p), min(outages, o), min(work, w)
 	}
+	pauses = a.pauses.harmlessToFit(pauses)
+	outages = a.outages.harmlessToFit(outages)
+	work = a.work.harmlessToFit(work)
 	ofPauses := describeOmissions(a.pauses.omitted(), pauses, "a pause")
 	ofOutages := describeOmissions(a.outages.omitted(), outages, "an outage")
 	a.pauses.inDoubt = len(ofPauses) > 0
@@ -49,6 +52,15 @@ func (t *trial) harmlessBelow(total time.Duration) (pause, outage, section time.
 		pause = min(pause, max(t.Lasts/100, room))
 	}
 	return pause, t.outages.lost.least(), t.work.lost.least()
+}
+
+// harmlessToFit lowers the length from which one more stop adds to the losses, if there is a fit. A stop beyond the
+// longest would change its tail.
+func (e *evidence) harmlessToFit(length time.Duration) time.Duration {
+	if !e.isFitted() || length == never {
+		return length
+	}
+	return min(length, e.longest.lasts+1)
 }
 
 func (e *evidence) omitted() []dist.Omission {

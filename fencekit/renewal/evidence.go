@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/interval"
 	"fence/fencekit/recordings"
 	"fence/internal/arith"
+	"fence/internal/input/filename"
 	"fence/internal/sliceutil"
 )
 
@@ -26,6 +27,10 @@ type course struct {
 	long map[time.Duration][]stretch // those from a power of two on, or all if that is most of them
 	// totals returns the same recording for a lease with a limit on its sections. Only such a lease pays for it.
 	totals func() pauseTotals
+
+	// A fitted course has inTail further incidents, whose longest stretch has the lengths of tail.
+	tail   []length
+	inTail float64
 }
 
 // from returns all stretches of some length and more, and some others. Hundreds of leases are held against a million pauses, of
@@ -48,11 +53,13 @@ type record struct {
 	recordings.Stops
 	least, most *course // if its stops were as short and as long as it allows; the same where it leaves nothing open
 	yearly      float64 // to how many events a year one of its own comes
+	best, heavy *course // with the fitted tail, and with its upper limit; nil unless it is fitted
 }
 
 // evidence is all that is known about one cause of losses.
 type evidence struct {
 	records []record
+	fits    []*fit
 	summary
 	copies int  // how many of the records may show the same events, and are then no more evidence than one
 	exact  bool // it is a distribution and no sample, so that its rates have no interval
@@ -129,6 +136,8 @@ func (l *Lease) jobs(lengths []length) evidence {
 		if r.Recorded > 0 {
 			s.Over = r.Recorded
 		}
+		s.Fitted = l.Work.Sources()[0].IsFitted()
+		s.AsFit = filename.AsFit(l.Work.Unfitted().String())
 		return newEvidence([]recordings.Stops{s}, 1)
 	}
 	all := newCourse(sliceutil.Map(lengths, func(c length) stretch { return stretch{lasts: c.lasts, count: c.share} }))
@@ -140,6 +149,7 @@ type tally struct {
 	sum, squares float64
 	events       float64 // expected within the recordings themselves
 	n            int
+	losses       float64 // like events, but whatever their harm
 }
 
 // A rate is how often something happens, as far as the evidence says.
@@ -147,6 +157,7 @@ type rate struct {
 	least, most tally
 	exact       float64 // what has no sampling error
 	heaviest    float64 // event, whether there was one or not
+	fitted      fittedRate
 }
 
 // always is the harm that every loss does.
@@ -177,32 +188,72 @@ func (e *evidence) count(lost chances, by counting, harm func(time.Duration) flo
 	return e.rate(func(r *record, c *course) tally { return r.count(c, lost, by, harm) })
 }
 
+// estimate is like count for a harm that is slow to compute, and caches its results. It leaves out the upper limit of a
+// fit, and rounds the many lengths of a fitted tail.
+func (e *evidence) estimate(lost chances, by counting, harm func(time.Duration) float64) float64 {
+	const keptBits = 4
+	ofRounded := func(d time.Duration) float64 {
+		return harm(d.Round(1 << max(0, bits.Len64(uint64(d))-keptBits)))
+	}
+	return e.rate(func(r *record, c *course) tally {
+		switch c {
+		case r.heavy:
+			return tally{}
+		case r.best:
+			return r.count(c, lost, by, ofRounded)
+		}
+		return r.count(c, lost, by, harm)
+	}).estimate()
+}
+
 // rate combines the tallies of all recordings.
 func (e *evidence) rate(tallyOf func(*record, *course) tally) (r rate) {
+	withCopies := func(rec *record, c *course) tally {
+		t := tallyOf(rec, c)
+		t.squares *= float64(max(1, e.copies))
+		return t
+	}
 	for i := range e.records {
-		rec := &e.records[i]
-		most := tallyOf(rec, rec.most)
-		least := most
-		if rec.least != rec.most {
-			least = tallyOf(rec, rec.least)
+		if rec := &e.records[i]; rec.best == nil {
+			r = r.plus(e.recordedRate(rec, withCopies))
 		}
-		if e.exact {
-			r.exact += most.sum
-			continue
+	}
+	for _, f := range e.fits {
+		var ofFile rate
+		for _, rec := range f.records {
+			ofFile = ofFile.plus(e.recordedRate(rec, withCopies))
 		}
-		copies := float64(max(1, e.copies))
-		least.squares, most.squares = least.squares*copies, most.squares*copies
-		r = r.plus(rate{least: least, most: most, heaviest: rec.yearly * copies})
+		ofFile.fitted = f.withFit(ofFile, withCopies)
+		r = r.plus(ofFile)
 	}
 	return r
 }
 
-func (r *record) count(c *course, lost chances, by counting, harm func(time.Duration) float64) (t tally) {
+// recordedRate returns the rate of one recording without any fit.
+func (e *evidence) recordedRate(rec *record, tallyOf func(*record, *course) tally) rate {
+	most := tallyOf(rec, rec.most)
+	if e.exact {
+		return rate{exact: most.sum}
+	}
+	r := rate{least: most, most: most, heaviest: e.weightOf(rec)}
+	if rec.least != rec.most {
+		r.least = tallyOf(rec, rec.least)
+	}
+	r.fitted = fittedRate{best: most, heavy: most, heaviest: r.heaviest}
+	return r
+}
+
+// weightOf returns by how many events a year one more event in a recording would raise a rate.
+func (e *evidence) weightOf(r *record) float64 { return r.yearly * float64(max(1, e.copies)) }
+
+func (r *record) count(c *course, lost chances, by counting, harm func(time.Duration) float64) tally {
+	t := r.countTail(c, lost, harm)
 	var first, last *stretch
 	weight, kept := 0.0, 1.0 // of the incident so far
 	end := func() {
-		if w := weight * r.yearly; w != 0 {
-			t = t.plus(tally{last.count * w, last.count * w * w, last.count * weight, 1})
+		if last != nil {
+			t = t.plus(r.tallyOf(last.count, weight))
+			t.losses += float64(last.count * (1 - kept))
 		}
 		weight, kept = 0, 1
 	}
@@ -227,29 +278,80 @@ func (r *record) count(c *course, lost chances, by counting, harm func(time.Dura
 	return t
 }
 
+// tallyOf returns the tally of some incidents that each come to the same number of events.
+func (r *record) tallyOf(count, events float64) tally {
+	yearly := events * r.yearly
+	if yearly == 0 || count == 0 {
+		return tally{}
+	}
+	return tally{sum: float64(count * yearly), squares: float64(count * yearly * yearly),
+		events: float64(count * events), n: 1}
+}
+
 func (t tally) plus(u tally) tally {
-	return tally{t.sum + u.sum, t.squares + u.squares, t.events + u.events, t.n + u.n}
+	return tally{t.sum + u.sum, t.squares + u.squares, t.events + u.events, t.n + u.n, t.losses + u.losses}
+}
+
+// times returns a share of the events. Each keeps its weight.
+func (t tally) times(share float64) tally {
+	if share == 0 {
+		return tally{}
+	}
+	return tally{float64(t.sum * share), float64(t.squares * share), float64(t.events * share), t.n,
+		float64(t.losses * share)}
+}
+
+// interval returns the 95 % interval of the sum, given the weight of an event that was not seen.
+func (t tally) interval(heaviest float64) interval.Interval {
+	return interval.WeightedSums(t.sum, t.squares, t.n, heaviest, 1, 0.95)
 }
 
 func (r rate) plus(s rate) rate {
-	return rate{r.least.plus(s.least), r.most.plus(s.most), r.exact + s.exact, max(r.heaviest, s.heaviest)}
+	return rate{r.least.plus(s.least), r.most.plus(s.most), r.exact + s.exact, max(r.heaviest, s.heaviest),
+		r.fitted.plus(s.fitted)}
 }
 
-// estimate takes each stop to be as long as its recording allows.
-func (r rate) estimate() float64 { return r.most.sum + r.exact }
+// recorded takes each stop to be as long as its recording allows, and fits nothing.
+func (r rate) recorded() float64 { return r.most.sum + r.exact }
 
-// sure takes each to be as short.
-func (r rate) sure() float64 { return r.least.sum + r.exact }
+// estimate is like recorded, but has the fitted tails.
+func (r rate) estimate() float64 {
+	if !r.fitted.isUsed {
+		return r.recorded()
+	}
+	return r.fitted.best.sum + r.exact
+}
 
-// interval reaches over both, at 95 %.
+// sure is like estimate, but takes each stop to be as short as its recording allows.
+func (r rate) sure() float64 {
+	if !r.fitted.isUsed {
+		return r.least.sum + r.exact
+	}
+	return max(0, r.estimate()-(r.most.sum-r.least.sum))
+}
+
+// interval reaches over both, at 95 %. A fit may be too heavy, since it assumes that lengths have no limit, so the
+// lower limit does not rest on it.
 func (r rate) interval() interval.Interval {
-	of := func(t tally) interval.Interval {
-		return interval.WeightedSums(t.sum, t.squares, t.n, r.heaviest, 1, 0.95)
+	recorded := r.withoutFit()
+	if !r.fitted.isUsed {
+		return recorded
 	}
-	v := of(r.most)
+	v := r.fitted.heavy.interval(r.fitted.heaviest)
+	v.Estimate = r.estimate()
+	v.Low = min(recorded.Low, v.Estimate)
+	v.High += r.exact
+	return v
+}
+
+// withoutFit returns the interval of the recordings alone.
+func (r rate) withoutFit() interval.Interval {
+	v := r.most.interval(r.heaviest)
 	if r.least != r.most {
-		v.Low = of(r.least).Low
+		v.Low = r.least.interval(r.heaviest).Low
 	}
-	v.Estimate, v.Low, v.High = v.Estimate+r.exact, v.Low+r.exact, v.High+r.exact
+	v.Estimate += r.exact
+	v.Low += r.exact
+	v.High += r.exact
 	return v
 }

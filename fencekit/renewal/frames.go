@@ -64,7 +64,8 @@ func (a *Advice) Frame() (frame.Frame, error) {
 	if err != nil {
 		return f, err
 	}
-	return withRisks(notes.Add(f, caveatNotes(a.allDoubts())...), a.Assessment)
+	f = notes.Add(f, caveatNotes(a.allDoubts())...)
+	return withRisks(notes.Add(f, a.fitNotes()...), a.Assessment)
 }
 
 // withRisks adds the last column of an answer's frame, and a caveat for each risk of a row. The first row also gets

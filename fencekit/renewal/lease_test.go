@@ -10,7 +10,7 @@ import (
 	"fence/internal/testenv"
 )
 
-func preset(t *testing.T, name string) Lease {
+func preset(t testing.TB, name string) Lease {
 	for _, p := range Presets() {
 		if p.Name == name {
 			return p.Lease

@@ -34,15 +34,22 @@ type length struct {
 
 // lengths cuts the sections into classes, the finer the longer they are: one job in a million may decide the answer, and drawing
 // would miss it.
-func (l *Lease) lengths() (all []length) {
-	const step, rarest = 0.995, 1e-10
+func (l *Lease) lengths() []length {
+	const width = 0.005
 	if l.Work.IsZero() {
 		return []length{{l.Section, 1}}
 	}
-	tail, lasts := l.Work.Tail(), time.Duration(0)
-	for longer := 1.0; longer > rarest; longer *= step {
+	// A fitted tail belongs to the sections that are too long by themselves; see [Lease.jobs].
+	return classesOf(l.Work.Unfitted().Tail(), width)
+}
+
+// classesOf cuts a distribution into classes, the shortest first. Each has the share width of what is left.
+func classesOf(tail func(time.Duration) float64, width float64) (all []length) {
+	const rarest = 1e-10
+	var lasts time.Duration
+	for longer := 1.0; longer > rarest; longer *= 1 - width {
 		for high := 10 * longest; lasts < high; { // the length in the middle of the class
-			if middle := (lasts + high) / 2; tail(middle) > longer*(1+step)/2 {
+			if middle := (lasts + high) / 2; tail(middle) > longer*(2-width)/2 {
 				lasts = middle + 1
 			} else {
 				high = middle
@@ -51,7 +58,7 @@ func (l *Lease) lengths() (all []length) {
 		if len(all) == 0 || all[len(all)-1].lasts != lasts {
 			all = append(all, length{lasts: lasts})
 		}
-		all[len(all)-1].share += float64(longer * (1 - step))
+		all[len(all)-1].share += float64(longer * width)
 	}
 	return all
 }

@@ -35,7 +35,7 @@ func newPauseTotals(s recordings.Stops, lasts func(*recordings.Stop) time.Durati
 	if s.Timed && !isGrouped && len(s.Stops) > 0 {
 		return newTimeline(s, lasts, merged)
 	}
-	return newUntimed(s, lasts)
+	return newUntimed(s, lasts, recordedFineness)
 }
 
 // leastRunningShare bounds the totals of a recording that consists of nothing but pauses.
@@ -125,6 +125,10 @@ func (t *trial) bySections(lengths []length) {
 		if r.least != r.most {
 			c.summed[r.least] = r.least.totals().losses(limit)
 		}
+		if r.best != nil {
+			c.summed[r.best] = r.fittedLosses(r.best, limit)
+			c.summed[r.heavy] = r.fittedLosses(r.heavy, limit)
+		}
 	}
 }
 
@@ -140,6 +144,7 @@ func (l loss) anyOf(chance float64) float64 {
 // tallyLosses adds up losses, each weighted by the harm of one of its incidents.
 func (r *record) tallyLosses(all []loss, harm func(loss) float64) (t tally) {
 	for _, l := range all {
+		t.losses += float64(l.count * l.incidents)
 		share := harm(l)
 		if share == 0 || l.incidents == 0 {
 			continue
@@ -174,7 +179,7 @@ func (l *Lease) longestFit(lengths []length) (section time.Duration) {
 func (t *trial) addsUp(longestTotal time.Duration) bool {
 	const tolerance = 1.1
 	c := &t.pauses
-	summed, single := t.losses(c).estimate(), c.count(c.lost, byIncidents, always).estimate()
+	summed, single := t.losses(c).recorded(), c.count(c.lost, byIncidents, always).recorded()
 	if summed > tolerance*single {
 		return true
 	}

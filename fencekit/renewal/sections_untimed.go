@@ -13,37 +13,50 @@ import (
 type untimed struct {
 	groups  []pauseGroup // the longest first
 	running float64      // seconds
+	hasTail bool         // some groups are fitted
 }
 
 // A pauseGroup stands for pauses of nearly the same length.
 type pauseGroup struct {
-	lasts time.Duration // their mean
-	count float64
+	lasts    time.Duration // their mean
+	count    float64
+	isFitted bool // it is a part of a fitted tail
 }
 
 // negligible is the expected number of sections, in the whole recording, below which a coincidence of pauses does not
 // count. Enough pauses can coincide to exceed any limit, but the upper confidence limit already allows for far more.
 const negligible = 0.01
 
-func newUntimed(s recordings.Stops, lasts func(*recordings.Stop) time.Duration) *untimed {
-	u := &untimed{running: s.Over.Seconds()}
+// runningSeconds returns the time recorded, without the pauses.
+func runningSeconds(s recordings.Stops) float64 {
+	running := s.Over.Seconds()
+	for _, p := range s.Stops {
+		running -= float64(p.Least.Seconds() * float64(p.Count))
+	}
+	return max(running, s.Over.Seconds()/leastRunningShare)
+}
+
+// These say how finely pauses are grouped. A group spans at most that part of its length, and has at most that part as
+// many pauses as all longer groups. So the longest pauses stay exact, and a million make a few hundred groups.
+const (
+	recordedFineness = 32
+	bodyFineness     = 4 // below a fitted tail, where little more than the mean matters
+)
+
+func newUntimed(s recordings.Stops, lasts func(*recordings.Stop) time.Duration, fineness int) *untimed {
+	u := &untimed{running: runningSeconds(s)}
 	sorted := make([]step, len(s.Stops)) // a length and its count
 	for i := range s.Stops {
 		p := &s.Stops[i]
 		sorted[i] = step{lasts(p), float64(p.Count)}
-		u.running -= float64(p.Least.Seconds() * float64(p.Count))
 	}
-	u.running = max(u.running, s.Over.Seconds()/leastRunningShare)
 	sortSteps(sorted)
-	// A group spans at most 3 % in length, and has at most 3 % as many pauses as all longer groups. So the longest
-	// pauses stay exact, and a million make a few hundred groups.
-	const fineness = 32
 	var longer float64
 	for len(sorted) > 0 && sorted[len(sorted)-1].from > 0 {
 		top := sorted[len(sorted)-1].from
 		var count, shortfall float64
 		for _, p := range slices.Backward(sorted) {
-			isFull := count+p.chance > longer/fineness || top-p.from > top/fineness
+			isFull := count+p.chance > longer/float64(fineness) || top-p.from > top/time.Duration(fineness)
 			if p.from < top && isFull {
 				break
 			}
@@ -51,7 +64,7 @@ func newUntimed(s recordings.Stops, lasts func(*recordings.Stop) time.Duration) 
 			shortfall += float64(p.chance * float64(top-p.from))
 			sorted = sorted[:len(sorted)-1]
 		}
-		u.groups = append(u.groups, pauseGroup{top - time.Duration(shortfall/count), count})
+		u.groups = append(u.groups, pauseGroup{lasts: top - time.Duration(shortfall/count), count: count})
 		longer += count
 	}
 	return u
@@ -144,7 +157,12 @@ func (u *untimed) losses(limit *sectionLimit) []loss {
 		}
 	}
 	var all []loss
+	var fitted pooledLoss
 	for i, g := range u.groups {
+		if g.isFitted {
+			fitted.addGroup(g.count, lost[i], influences[i])
+			continue
+		}
 		session := limit.session.of(g.lasts)
 		incidents := either(lost[i].sections, session)
 		lost[i].add(session, g.lasts)
@@ -152,6 +170,9 @@ func (u *untimed) losses(limit *sectionLimit) []loss {
 			all = append(all, loss{count: g.count, incidents: incidents, influence: influences[i],
 				total: lost[i].mean()})
 		}
+	}
+	if fitted.sections > 0 {
+		all = append(all, fitted.loss())
 	}
 	return all
 }
@@ -173,10 +194,12 @@ func (u *untimed) addLosses(class *sectionClass, lost []expectation, influences 
 		return
 	}
 	for i, chance := range others.chances {
-		if chance < 1e-15 {
+		rest := fromSeconds(others.seconds(i))
+		// A tail reaches every total. Those that need two of its longest pauses would take most of the time.
+		isFarOut := u.hasTail && rest > most && chance < expected/1e4
+		if chance < 1e-15 || isFarOut {
 			continue
 		}
-		rest := fromSeconds(others.seconds(i))
 		without := chances.of(rest)
 		for k, g := range u.groups {
 			total := arith.Plus(g.lasts, rest)

@@ -3,16 +3,37 @@ package renewal
 import (
 	"cmp"
 	"time"
+
+	"fence/internal/sliceutil"
 )
 
 // tooShort reports whether even no loss at all in the recordings would leave more than the target possible.
 func (a *Advice) tooShort() bool {
-	heaviest := a.today.allLosses().heaviest
-	// Pauses add no loss to a lease that every section outlasts, but they can lose any lease that is long enough.
-	for i := range a.pauses.records {
-		heaviest = max(heaviest, a.pauses.records[i].yearly)
+	for _, c := range a.causesToShow() {
+		for i := range c.records {
+			if a.isTooShort(c.evidence, &c.records[i]) {
+				return true
+			}
+		}
 	}
-	return rate{heaviest: heaviest}.interval().High > a.Target
+	return false
+}
+
+// causesToShow returns the causes whose recordings must be long enough for the target.
+func (a *Advice) causesToShow() []*cause {
+	return sliceutil.Where(a.today.causes(), func(c *cause) bool {
+		// Pauses add no loss to a lease that every section outlasts, but they can lose any lease that is long enough.
+		return !c.exact && (len(c.lost) > 0 || c == &a.today.pauses)
+	})
+}
+
+// isTooShort is like tooShort for one recording.
+func (a *Advice) isTooShort(e *evidence, r *record) bool {
+	unseen := e.weightOf(r)
+	if r.Fitted {
+		unseen *= leastUnseen
+	}
+	return tally{}.interval(unseen).High > a.Target
 }
 
 // doubted reports whether a recording that matters may show too little.
@@ -75,7 +96,8 @@ func (a *Advice) searchFrom(today *Lease) *Lease {
 			// No other kind of outage loses more leases.
 			lost := a.try(&tried, samples).withOutages(unreachable).allLosses()
 			if !canShow {
-				return lost.most.sum == 0 && lost.exact <= a.Target
+				// Without a recorded loss, only the fitted tails are left in this tally.
+				return lost.most.sum == 0 && lost.fitted.heavy.interval(0).High+lost.exact <= a.Target
 			}
 			return lost.estimate() <= a.Target && lost.interval().High <= a.Target
 		}

@@ -50,6 +50,23 @@ func OftenAtMost(x float64) string {
 	return Often(RoundUp(x))
 }
 
+// OftenWithin writes the limits of a rate per year for a sentence: "at most once in 3 years" or "between 0.002 and 5
+// times a year".
+func OftenWithin(low, high float64) string {
+	if low == 0 {
+		return "at most " + OftenAtMost(high)
+	}
+	return "between " + Number(low) + " and " + Number(RoundUp(high)) + " times a year"
+}
+
+// IsTooWide reports whether the interval of a rare rate begins at 0, or spans more than a factor of 1,000. Its estimate
+// then has no meaningful digits.
+func IsTooWide(low, high float64) bool {
+	const widestSpan = 1000
+	beginsAtZero := low == 0 && high > 0 && !math.IsInf(high, 1)
+	return beginsAtZero || low > 0 && high > widestSpan*low
+}
+
 // RoundUp rounds a number up to two significant digits.
 func RoundUp(x float64) float64 { return arith.RoundUp(x, 2) }
 

@@ -41,7 +41,9 @@ func adviceWithRisks(a *renewal.Advice, command string, most int) *document.Brie
 		doubts = append(doubts, document.Doubt("Doubt:", text+"."))
 	}
 	proposal, _ := a.Proposal()
-	repeatsDetail := a.Proposed != nil && a.Options[0].Lost.Estimate == 0 // both say what the recording can show
+	lost := a.Options[0].Lost
+	// Both say what the recording can show.
+	repeatsDetail := a.Proposed != nil && lost.Estimate == 0 && !a.HasOnlyLimits(lost)
 	if len(doubts) == 0 && repeatsDetail {
 		b.Detail, proposal = proposal+uncountedPauses(a), ""
 	} else if len(doubts) == 0 && b.Detail == "" {
@@ -53,7 +55,7 @@ func adviceWithRisks(a *renewal.Advice, command string, most int) *document.Brie
 	unlisted := subtractRisks(slices.Concat(a.Assessment.Rows...), slices.Concat(listed...))
 	risks, more := briefRisks(stated, unlisted, most, "details", "the faults that were not counted")
 	opening := slices.Concat(document.Prose(doubts), document.Sentences(proposal),
-		settingLines(a.Proposed, a.Assessment), risks)
+		settingLines(a.Proposed, a.Assessment), aboutFit(a), risks)
 	remarks := sliceutil.Map(a.Remarks, func(r string) document.Line { return document.Doubt("Note:", r+".") })
 	b.Body, b.More = []document.Block{opening, optionListing(a), append(adviceGlossary(a), remarks...)}, more
 	if !b.FitsRequired() && len(remarks) > 0 {
@@ -65,6 +67,15 @@ func adviceWithRisks(a *renewal.Advice, command string, most int) *document.Brie
 	}
 	b.Scrolls = !b.FitsRequired()
 	return b
+}
+
+// aboutFit returns the offer of a fit, and the caveat of one. Neither counts among the risks, which a screen may omit.
+func aboutFit(a *renewal.Advice) document.Prose {
+	lines := document.Sentences(a.Assessment.FitHint)
+	if caveat := a.Assessment.FitCaveat; caveat != "" {
+		lines = append(lines, document.Doubt("Warning:", caveat))
+	}
+	return lines
 }
 
 // adviceGlossary explains the columns of the table of options.
@@ -141,17 +152,18 @@ func optionListing(a *renewal.Advice) *document.Listing {
 		l.Columns = append(l.Columns, document.Column{Head: "step-downs\na year"})
 	}
 	cellsPerRate := 1
-	if len(l.Columns) == 2 { // two rates leave no room for their intervals
+	// Two rates leave no room for their intervals.
+	if len(l.Columns) == 2 && hasEstimates(a) {
 		l.Columns, cellsPerRate = append(l.Columns, document.Column{Head: "95 %", Optional: true}), 2
 	}
 	l.Columns = append(l.Columns, document.Column{Head: "crash\ntakeover", Optional: a.Proposed == nil}, marksColumn)
 	for _, o := range mainOptions(a) {
 		cells := []document.Cell{{Text: OptionLabel(o)}}
 		if a.KnowsStale() {
-			cells = append(cells, rateCells(o.Stale)[:cellsPerRate]...)
+			cells = append(cells, rateCells(a, o.Stale)[:cellsPerRate]...)
 		}
 		if a.KnowsStepDowns() {
-			cells = append(cells, rateCells(o.StepDowns)[:cellsPerRate]...)
+			cells = append(cells, rateCells(a, o.StepDowns)[:cellsPerRate]...)
 		}
 		takeover := document.Cell{Text: renewal.Span(o.Leaderless)}
 		l.Rows = append(l.Rows, append(cells, takeover, marksCell(risksOf(a, o), optionMarksWidth)))
@@ -159,8 +171,23 @@ func optionListing(a *renewal.Advice) *document.Listing {
 	return l
 }
 
-// rateCells returns a rate and its interval.
-func rateCells(v interval.Interval) []document.Cell {
+// hasEstimates reports whether the table of options shows more than the limits of some rate.
+func hasEstimates(a *renewal.Advice) bool {
+	return a.Assessment.FitCaveat == "" || slices.ContainsFunc(mainOptions(a), func(o renewal.Option) bool {
+		rate := o.Stale
+		if !a.KnowsStale() {
+			rate = o.StepDowns
+		}
+		return rate.High > 0 && !a.HasOnlyLimits(rate)
+	})
+}
+
+// rateCells returns a rate and its interval. The limits of a rate without an estimate take its place.
+func rateCells(a *renewal.Advice, v interval.Interval) []document.Cell {
+	if a.HasOnlyLimits(v) {
+		limits := renewal.Yearly(v.Low) + " to " + renewal.Yearly(ratetext.RoundUp(v.High))
+		return []document.Cell{{Text: limits, Style: display.Bold}, {}}
+	}
 	low := v.Low
 	if v.Estimate >= 1 && low >= 0.1 { // as many decimals as the estimate
 		low = math.Round(10*low) / 10

@@ -27,20 +27,49 @@ func withOutageKind(a *renewal.Advice, text string) string {
 }
 
 func answerAndDoubt(a *renewal.Advice) (answer, doubt string) {
-	if a.Options[0].Lost.Estimate > 0 {
+	switch lost := a.Options[0].Lost; {
+	case a.HasOnlyLimits(lost):
+		answer, doubt = limitsAnswer(a)
+		doubt = strings.TrimSpace(strings.TrimSpace(doubt+" "+aboutSuspensions(a)) + uncountedPauses(a))
+	case lost.Estimate > 0:
 		answer, doubt = lossAnswer(a)
-	} else {
+	default:
 		answer, doubt = noLossAnswer(a)
-		if suspensions := a.Options[0].StepDowns.Estimate; suspensions > 0 {
-			doubt = "The holder is suspended about " + ratetext.Often(suspensions) + ", and then goes on. " + doubt
-		}
-		doubt += uncountedPauses(a)
+		doubt = aboutSuspensions(a) + doubt + uncountedPauses(a)
 	}
 	if unsafe := a.Assessment.Headline; unsafe != "" {
 		return unsafe, strings.TrimSpace(answer + " " + doubt)
 	}
 	return answer, doubt
 }
+
+// aboutSuspensions returns a sentence and a blank on the step-downs that lose no lease, or "".
+func aboutSuspensions(a *renewal.Advice) string {
+	now := a.Options[0]
+	if now.StepDowns.Estimate <= now.Lost.Estimate || a.HasOnlyLimits(now.StepDowns) {
+		return ""
+	}
+	return "The holder is suspended about " + ratetext.Often(now.StepDowns.Estimate) + ", and then goes on. "
+}
+
+// limitsAnswer says within which limits a fitted tail puts the rate of losses.
+func limitsAnswer(a *renewal.Advice) (answer, doubt string) {
+	lost := a.Options[0].Lost
+	switch {
+	case a.Doubts != nil || recordingDoubts(a) != nil:
+		doubt = mayBeIncomplete
+	case lost.High > cmp.Or(a.Target, 1):
+		doubt = "A longer recording would narrow that down."
+	}
+	lease, short := leaseNames(a)
+	if a.Lease.MaxSection > 0 { // either of two limits may be the one that is exceeded
+		lease = short
+	}
+	rate := " is lost " + ratetext.OftenWithin(lost.Low, lost.High)
+	return headline(a, lease+rate, short+rate), doubt
+}
+
+const mayBeIncomplete = "It may be lost more often, because the recording may be incomplete."
 
 // uncountedPauses returns a blank and a sentence that qualifies an answer without losses, or "".
 func uncountedPauses(a *renewal.Advice) string {
@@ -62,7 +91,7 @@ func lossAnswer(a *renewal.Advice) (answer, doubt string) {
 	limit := cmp.Or(a.Target, 1)
 	switch {
 	case a.Doubts != nil || recordingDoubts(a) != nil:
-		doubt = "It may be lost more often, because the recording may be incomplete."
+		doubt = mayBeIncomplete
 	case !isExact:
 		doubt = sentence("The recording has no exact durations, so the rate may be %s to %s a year.",
 			renewal.Yearly(now.Lost.Low), renewal.Yearly(now.Lost.High))

@@ -1,14 +1,11 @@
 package evidence
 
 import (
-	"math"
 	"slices"
 
 	"fence/fencekit/frame"
+	"fence/internal/ratetext"
 )
-
-// widestSpan is the largest ratio of the limits at which the estimate of a rare rate over a recording is shown.
-const widestSpan = 1000
 
 // HasOnlyLimits reports whether readers get the limits of a cell without its estimate. That is so for a rare rate over
 // a recording or a fit, if its interval begins at 0 or spans more than a factor of 1,000. Such an estimate depends on
@@ -17,10 +14,8 @@ const widestSpan = 1000
 //
 // [ForDisplay] applies this rule. Data files keep all three numbers.
 func HasOnlyLimits(c frame.Column, row int, low, high float64) bool {
-	beginsAtZero := low == 0 && high > 0 && !math.IsInf(high, 1)
-	spansTooMuch := low > 0 && high > widestSpan*low
 	isComparison := c.Role().Kind == frame.RoleDifference || c.Role().BaselineColumn != ""
-	if !beginsAtZero && !spansTooMuch || isComparison {
+	if !ratetext.IsTooWide(low, high) || isComparison {
 		return false
 	}
 	return cellNotes(c, row, Recorded) != nil && cellNotes(c, row, Tails) != nil

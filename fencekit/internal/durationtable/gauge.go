@@ -29,6 +29,7 @@ func (t *sheet) gauge(c *column, out *Table) {
 	if slices.Max(held) > 0 {
 		held = slices.DeleteFunc(held, func(d time.Duration) bool { return d == 0 })
 	}
+	out.IsGauge = true
 	out.Durations, out.Stamps, out.Sampled = held, Stamps{}, time.Duration(len(c.durations))*step
 	t.note("column %s is a sampled gauge, so consecutive equal values count once, which leaves %d of %d; a gauge "+
 		"shows only one duration per window, whereas a log has them all", listed(c), len(held), len(c.durations))

@@ -57,6 +57,15 @@ func AsDist(argument string) string {
 	return "file(" + Quote(argument) + ")"
 }
 
+// AsFile is like [AsDist], but returns file(...) in place of fit(...).
+func AsFile(argument string) string {
+	call := AsDist(argument)
+	if IsFit(call) {
+		return "file" + strings.TrimPrefix(call, "fit")
+	}
+	return call
+}
+
 // Quote returns a name in the form that [Cut] reads. It adds quotes only if they are needed.
 func Quote(name string) string {
 	isSpecial := func(r rune) bool { return strings.ContainsRune(`,)"`, r) || !unicode.IsPrint(r) }
