@@ -36,22 +36,28 @@ func sortByTime(stops []Stop) {
 
 // side returns the end of the durations that their stamps mark. If the file does not say, it settles on one.
 func (r *reading) side() durationtable.Side {
-	if r.times.Side != durationtable.Either {
-		return r.times.Side
+	r.settleSide([]*reading{r})
+	return r.times.Side
+}
+
+// settleSide decides which end the stamps mark, unless the file says so. The parts are the reading itself, or the hosts
+// of a table. They share one decision, since they share the column.
+func (r *reading) settleSide(parts []*reading) {
+	if r.times.Side == durationtable.Either {
+		r.times.Side = r.likelierSide(parts)
 	}
+	for _, p := range parts {
+		p.times.Side = r.times.Side
+	}
+}
+
+// countNeighbours adds, for each side, the stops that overlap the one before them, and those that follow it at once.
+func (r *reading) countNeighbours(overlaps, near *[2]int) {
 	stops := make([]Stop, len(r.Durations))
 	for i, d := range r.Durations {
 		stops[i] = Stop{At: r.times.At[i], Most: d}
 	}
 	sortByTime(stops)
-	r.times.Side = r.likelierSide(stops)
-	return r.times.Side
-}
-
-// likelierSide takes the stamps for starts or for ends, whichever makes fewer stops overlap. If that does not tell, it is whichever
-// puts more of them back to back, which chance hardly does.
-func (r *reading) likelierSide(stops []Stop) durationtable.Side {
-	var overlaps, near [2]int
 	for i := 1; i < len(stops); i++ {
 		for side, between := range [2]time.Duration{durationtable.Start: stops[i-1].Most,
 			durationtable.End: stops[i].Most} {
@@ -61,6 +67,15 @@ func (r *reading) likelierSide(stops []Stop) durationtable.Side {
 				near[side]++
 			}
 		}
+	}
+}
+
+// likelierSide takes the stamps for starts or for ends, whichever makes fewer stops overlap. If that does not tell, it
+// is whichever puts more of them back to back, which chance hardly does.
+func (r *reading) likelierSide(parts []*reading) durationtable.Side {
+	var overlaps, near [2]int
+	for _, p := range parts {
+		p.countNeighbours(&overlaps, &near)
 	}
 	side, why := durationtable.End, "since fewer overlap that way"
 	if cmp.Or(overlaps[durationtable.End]-overlaps[durationtable.Start],
@@ -77,8 +92,9 @@ func (r *reading) likelierSide(stops []Stop) durationtable.Side {
 	return side
 }
 
-// closeGaps puts stops back to back where coarse stamps do not prove a gap between them. A stamp says that its stop began within
-// one resolution. That also bounds the whole series, so that short pauses, a few in each second, do not become one long stretch.
+// closeGaps puts stops back to back where coarse stamps do not prove a gap between them. A stamp says that its stop
+// began within one resolution. That also bounds the whole series, so that short pauses, a few in each second, do not
+// become one long stretch.
 func (r *reading) closeGaps(stops []Stop) {
 	resolution, moved := r.times.Resolution, 0
 	var latest time.Duration // at which the series so far may have ended

@@ -10,9 +10,26 @@ import (
 	"fence/internal/sliceutil"
 )
 
-// uniteOverlaps replaces the pauses of a process that overlap by their union. Pauses that can follow each other if
-// their stamps are off by the resolution stay apart, since rounding may be all that makes them overlap.
+// uniteOverlaps unites the overlapping pauses of each process of a reading, and makes one remark on all.
 func (r *reading) uniteOverlaps(resolution time.Duration) {
+	processes := r.processes
+	if processes == nil {
+		processes = []*reading{r}
+	}
+	before, after := 0, 0
+	for _, p := range processes {
+		before += len(p.Durations)
+		p.uniteOwnOverlaps(resolution)
+		after += len(p.Durations)
+	}
+	if after < before {
+		r.remark("pauses that overlap count once, which leaves %d of %d", after, before)
+	}
+}
+
+// uniteOwnOverlaps replaces the pauses of a process that overlap by their union. Pauses that can follow each other if
+// their stamps are off by the resolution stay apart, since rounding may be all that makes them overlap.
+func (r *reading) uniteOwnOverlaps(resolution time.Duration) {
 	if len(r.times.At) < 2 {
 		return
 	}
@@ -50,9 +67,6 @@ func (r *reading) uniteOverlaps(resolution time.Duration) {
 	r.Durations = withoutMarked(r.Durations, isAbsorbed)
 	r.times.At = withoutMarked(r.times.At, isAbsorbed)
 	r.dates = withoutMarked(r.dates, isAbsorbed)
-	if len(r.Durations) < len(order) {
-		r.remark("pauses that overlap count once, which leaves %d of %d", len(r.Durations), len(order))
-	}
 }
 
 // withoutMarked removes the marked values in place.

@@ -78,16 +78,17 @@ func (r *reading) takeTable(t *durationtable.Table, q request) error {
 			return err
 		}
 	}
+	if r.processes != nil && r.times.At != nil {
+		r.settleSide(r.processes)
+	}
 	// The uptimes of several runs do not show which pauses were at the same time.
-	if !r.ofProcess || t.Header.StartColumn != "" || runs > 1 {
-		return nil
+	hasOneTimeline := t.Header.StartColumn == "" && runs <= 1
+	knowsProcesses := t.Hosts.Cells == nil || r.processes != nil
+	if r.ofProcess && hasOneTimeline && knowsProcesses {
+		r.uniteOverlaps(unpaddedResolution(r.times))
 	}
-	resolution := unpaddedResolution(r.times)
-	if t.Hosts.Cells == nil {
-		r.uniteOverlaps(resolution)
-	}
-	for _, p := range r.processes {
-		p.uniteOverlaps(resolution)
+	if r.processes != nil { // only the hosts are reported, so the first carries the remarks on the whole table
+		r.processes[0].doubts = r.allRemarks()
 	}
 	return nil
 }

@@ -76,7 +76,6 @@ func (r *reading) splitByHost(cells, given []string) (hosts []*reading) {
 			p.lifetime.add(r.times.At[i])
 		}
 	}
-	hosts[0].doubts = r.doubts
 	hosts[0].omitted = r.omitted
 	return hosts
 }

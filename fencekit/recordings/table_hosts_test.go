@@ -89,3 +89,26 @@ func TestATableStatesTheTimeOfEachHost(t *testing.T) {
 		}
 	}
 }
+
+// Alone, the rows of host b would not show what their stamps mark, and those of host c would suggest ends.
+func TestTheHostsOfATableShareTheMeaningOfItsStamps(t *testing.T) {
+	const text = hour + "timestamp,host,pause_ms\n" +
+		"2026-01-01T00:00:01.001Z,a,100\n2026-01-01T00:00:02.001Z,a,5000\n" +
+		"2026-01-01T00:01:01.001Z,a,100\n2026-01-01T00:01:02.001Z,a,5000\n" +
+		"2026-01-01T00:00:10.001Z,b,100\n2026-01-01T00:01:20.001Z,b,100\n" +
+		"2026-01-01T00:00:30.001Z,c,5000\n2026-01-01T00:00:31.001Z,c,100\n"
+	all, err := LoadPauses("a", holding(text), 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var counts []int
+	for _, p := range all.Processes {
+		counts = append(counts, len(p.Stops))
+	}
+	if want := []int{4, 2, 1}; !reflect.DeepEqual(counts, want) {
+		t.Errorf("the hosts have %v pauses, want %v", counts, want)
+	}
+	if n := strings.Count(strings.Join(all.Remarks, "\n"), "the timestamps are read as"); n != 1 {
+		t.Errorf("got %d remarks on the timestamps, want 1: %q", n, all.Remarks)
+	}
+}
