@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"fence/fencekit"
-	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/fencekit/nb"
+	"fence/fencekit/study"
 )
 
 // In seed 296 a margin of a quarter second saves the write that destroys, and one of a second costs seven good ones. In seed 289 no margin
@@ -20,22 +20,22 @@ func TestLanesCountWhatWasLost(t *testing.T) {
 		margin time.Duration
 		want   string
 	}{
-		{296, 0, "Newer work destroyed: 1. Good writes aborted: 0."},
-		{296, 250 * time.Millisecond, "Newer work destroyed: 0. Good writes aborted: 2."},
-		{296, time.Second, "Newer work destroyed: 0. Good writes aborted: 7."},
-		{289, 0, "Newer work destroyed: 1."},
-		{289, time.Second, "Newer work destroyed: 1."},
-		{289, 2500 * time.Millisecond, "Newer work destroyed: 1."},
+		{296, 0, "destroyed 1 time, and the check aborts 0 good writes"},
+		{296, 250 * time.Millisecond, "destroyed 0 times, and the check aborts 2 good writes"},
+		{296, time.Second, "destroyed 0 times, and the check aborts 7 good writes"},
+		{289, 0, "destroyed 1 time,"},
+		{289, time.Second, "destroyed 1 time,"},
+		{289, 2500 * time.Millisecond, "destroyed 1 time,"},
 	} {
 		e := fencekit.New()
 		e.Params.Margin = c.margin
-		if title, _, _ := Lanes(e, c.seed, lease.Check).Words(); !strings.HasPrefix(title, c.want) {
+		if title, _, _ := Lanes(e, c.seed, lease.Check).Words(); !strings.Contains(title, c.want) {
 			t.Errorf("seed %d, margin %v: got %q, want %q", c.seed, c.margin, title, c.want)
 		}
 	}
 	e := fencekit.New()
 	e.Params.EarlyRelease = true // the check then changes who gets the lock, and when
-	if title, _, _ := Lanes(e, 36, lease.Check).Words(); !strings.Contains(title, "aborted: 0.") {
+	if title, _, _ := Lanes(e, 36, lease.Check).Words(); !strings.Contains(title, "aborts 0 good") {
 		t.Errorf("early release: got %q", title)
 	}
 }
@@ -59,7 +59,7 @@ func TestControlsSetParameters(t *testing.T) {
 	e.Trials = 5
 	nb.Interact(func(in nb.Values) []any {
 		drawn := drawLease(e, in)
-		caption := drawn[1].(frame.Frame).Caption()
+		caption := drawn[1].(study.Table).Frame().Caption()
 		if want := "lease 5s, margin 250ms"; !strings.Contains(caption, want) {
 			t.Errorf("got %q, want %q in it", caption, want)
 		}
@@ -82,7 +82,7 @@ func TestAControlMayGiveHalfOfAFault(t *testing.T) {
 		}
 		caption := ""
 		nb.Interact(func(in nb.Values) []any {
-			caption = drawLease(e, in)[1].(frame.Frame).Caption()
+			caption = drawLease(e, in)[1].(study.Table).Frame().Caption()
 			return nil
 		}, nb.Selector(c.control, c.value))
 		if !strings.Contains(caption, c.assumed) {

@@ -37,6 +37,7 @@ var layers = []struct {
 var exceptions = []string{
 	"fencekit/deadlock imports fencekit/txn",           // they share a workload
 	"fencekit/coordination imports fencekit/consensus", // one of the methods that it compares
+	"fencekit/picker imports fencekit/study",           // it shows its tables as a study does
 	"player imports report",                            // the page of a log has its audit
 
 	"cmd/fence/internal/teachcmd imports cmd/fence/internal/leasecmd", // explain and player also take lease runs
