@@ -28,7 +28,8 @@
 //	Explain      one attempt of one run, described in sentences
 //	Pick         the seed and time window that show a phenomenon most clearly
 //
-// [Columns] documents the meaning, unit and method of every column.
+// [Columns] documents the meaning, unit and method of every column. [ChooseSampling] says whether a sweep of margins
+// needs rare sampling.
 //
 // Results depend only on the parameters and the seed: a frame has the same bytes on any number of cores. Confidence
 // intervals are at 95 % and treat each trial as one sample; package interval explains when they are valid. Few events

@@ -101,6 +101,10 @@ func (e *Experiment) assign(name, text string) error {
 	if name == "seed" {
 		return e.assignSeed(text)
 	}
+	if name == "sampling" {
+		e.keepsSampling = true
+		return e.Sampling.UnmarshalText([]byte(text))
+	}
 	if _, isOwn := e.ownDefaults()[name]; isOwn {
 		return e.assignOwn(name, text)
 	}

@@ -25,14 +25,17 @@ const (
 // the number of plain trials. Without an axis of margins, e.Params.Margin is the smallest margin.
 //
 // The result is [RareSampling] if plain trials would see fewer than about 30 destroyed writes at the smallest margin,
-// under some posture with a check and for some values of the other axes. Rows that rule the damage out do not count.
-// It is [PlainSampling] if any combination cannot use rare sampling. An experiment that asks for rare sampling keeps it.
+// under some posture with a check and for some values of the other axes. A row does not count if its posture prevents
+// the damage, if it has one client, or if it has only default faults, and they are too short to do any.
+//
+// The result is [PlainSampling] if any combination cannot use rare sampling. An experiment keeps rare sampling, and
+// whichever sampling [Experiment.Set] has given it.
 //
 // The choice runs an eighth of the plain trials at one margin, and at most half of them if the count is near 30. It
 // depends on the seed, but not on the workers. If ctx is cancelled, the error is an [*Interrupted].
 func ChooseSampling(ctx context.Context, e Experiment, axes ...Axis) (Sampling, error) {
-	if e.isRare() {
-		return RareSampling, nil
+	if e.isRare() || e.keepsSampling {
+		return e.Sampling, nil
 	}
 	e.Progress = nil
 	e.OnHorizon = func(HorizonCheck) {} // the sweep itself reports it
@@ -88,7 +91,10 @@ func (e Experiment) seesLittleDamage(ctx context.Context) (bool, error) {
 	e.Postures = sliceutil.Where(e.Postures, func(p lease.Posture) bool {
 		return p.Check && !p.Prevents(&e.Params, lease.WorkDestroyed)
 	})
-	if len(e.Postures) == 0 || e.Params.Clients == 1 {
+	// The essay's experiments with harmless faults are about other counters. For the user's own, rare sampling shows
+	// that they are harmless, where plain trials give only an upper limit.
+	isHarmlessEssay := !e.hasOwnFault() && !canBeOvertaken(&e.Params)
+	if len(e.Postures) == 0 || e.Params.Clients == 1 || isHarmlessEssay {
 		return false, nil
 	}
 	planned := float64(e.Trials)

@@ -113,6 +113,6 @@ func findLanes(ctx context.Context, e fencekit.Experiment, largest time.Duration
 		return nil, err
 	}
 	e.Params.Margin = 0
-	x := &example{seed: w.Seed, from: w.From, to: w.To}
-	return x, x.record(&e.Params, lease.Check)
+	log, err := e.Log(w.Seed, lease.Check)
+	return &example{seed: w.Seed, from: w.From, to: w.To, logs: []*trace.Log{log}}, err
 }

@@ -124,10 +124,10 @@ func drawDial(ctx context.Context, r *Report, e *fencekit.Experiment, _ frame.Fr
 	if err := r.sweepMargins(ctx); err != nil {
 		return err
 	}
-	swept := r.experiment()
+	swept := r.marginExperiment()
 	swept.Postures = many.Postures
 	chart := drawChart("margin", plots.Margin{Lease: e.Params.Lease}.Figure)
-	if err := chart(ctx, r, &swept, r.intro.sweep.Frame); err != nil {
+	if err := chart(ctx, r, &swept, r.intro.curves()); err != nil {
 		return err
 	}
 	return drawChart("pareto", views.Pareto)(ctx, r, &many, f)

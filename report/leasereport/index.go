@@ -109,7 +109,7 @@ func (r *Report) sliderHTML(ctx context.Context, t *template.Template) (template
 	err = t.ExecuteTemplate(&body, "slider", sliderView{
 		Controls: template.HTML(set.Controls()), Wide: template.HTML(set.Picture(0)),
 		Narrow: template.HTML(set.Picture(1)), TradeOff: template.HTML(set.HTML(0)),
-		Fencing: r.fencingInstead(), Lanes: r.intro.lanes != nil, Damage: r.intro.atMargin(0).harmful > 0,
+		Fencing: r.fencingInstead(), Lanes: r.intro.lanes != nil, Damage: r.intro.hasDamage(),
 	})
 	if err != nil {
 		return "", err
@@ -120,9 +120,14 @@ func (r *Report) sliderHTML(ctx context.Context, t *template.Template) (template
 
 func (r *Report) marginRows() (rows []marginRow) {
 	for i, margin := range r.intro.margins {
+		value := sliderValue(margin, r.intro.margins)
+		if r.intro.rates != nil {
+			rows = append(rows, marginRow{value, r.intro.abortShare(i), r.intro.harmRate(i).Often()})
+			continue
+		}
 		o := r.intro.atMargin(i)
 		aborted := fmt.Sprintf("%.1f %%", 100*float64(o.aborted)/float64(max(o.attempts, 1)))
-		rows = append(rows, marginRow{sliderValue(margin, r.intro.margins), aborted, frame.Grouped(o.harmful)})
+		rows = append(rows, marginRow{value, aborted, frame.Grouped(o.harmful)})
 	}
 	return rows
 }
@@ -204,9 +209,13 @@ func (r *Report) method() []document.Part {
 	}
 	common := fmt.Sprintf(" --seed %s --trials %d", sweep.FormatSeed(e.Seed), e.Trials)
 	steps := sweepspec.SliderMargins(r.base.Lease)
+	sampling := ""
+	if in.rates != nil {
+		sampling = " --sampling rare"
+	}
 	commands := []string{
 		"fence compare" + common,
-		fmt.Sprintf("fence margin --margins 0s..%v/%v%s", steps[len(steps)-1], steps[1], common),
+		fmt.Sprintf("fence margin --margins 0s..%v/%v%s", steps[len(steps)-1], steps[1], common+sampling),
 		"fence sources --failover none" + common,
 		fmt.Sprintf("fence compare --sources steps --failover none --margin %v%s", in.stepMargin(&r.base), common),
 		"fence compare --rmw --fence writes" + common,
@@ -218,7 +227,7 @@ func (r *Report) method() []document.Part {
 		commands = append(commands, fmt.Sprintf("fence lanes --seed %d --from %v --story -o race.svg", x.seed, from))
 	}
 	if x := in.lanes; x != nil {
-		commands = append(commands, fmt.Sprintf("fence lanes --seed %d --posture check", x.seed))
+		commands = append(commands, fmt.Sprintf("fence lanes --seed %d --posture check%s", x.seed, sampling))
 	}
 	if x := in.survivor; x != nil {
 		commands = append(commands,

@@ -93,7 +93,27 @@ func TestSentencesFollowTheParameters(t *testing.T) {
 	}
 }
 
-// The page gets its counts by subtracting rows of a sweep. Following each write gives the same.
+func TestRareDamageGetsRates(t *testing.T) {
+	r := introduced(t, func(p *lease.Params) {
+		setFlags(t, p, "lease=10s work=2s sources=pauses pause=pareto(300ms,3) pause-p=0.1")
+		p.AllowUnused() // as Run does
+	})
+	if r.intro.rates == nil || r.intro.lanes == nil {
+		t.Fatalf("got the rates %v and the lanes %v, want both", r.intro.rates, r.intro.lanes)
+	}
+	for i, row := range r.marginRows() { // so few trials give only upper limits at some margins
+		isFirm := r.intro.harmRate(i).IsFirm()
+		text, _, _ := strings.Cut(plainText(string(r.tradeOff(i))), ". Without")
+		isLimit := strings.Contains(text, "destroyed at most")
+		if isLimit == isFirm || strings.HasPrefix(row.Destroyed, "at most") != isLimit {
+			t.Errorf("margin %d: the rate is firm: %v, but got %q and %q", i, isFirm, text, row.Destroyed)
+		}
+	}
+	if _, err := r.marginFigure(time.Second); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestTradeOffGivesAnUnobservedZeroItsLimit(t *testing.T) {
 	r := introduced(t, func(p *lease.Params) {
 		p.Lease, p.Work = 10*time.Second, dist.Must(dist.Parse("uniform(0.13,0.95)"))
@@ -113,6 +133,7 @@ func TestTradeOffGivesAnUnobservedZeroItsLimit(t *testing.T) {
 	}
 }
 
+// The page gets its counts by subtracting rows of a sweep. Following each write gives the same.
 func TestTradeOffCountsWhatTheWritesDo(t *testing.T) {
 	r := introduced(t, func(*lease.Params) {})
 	count := func(margin time.Duration) (goodAborted, destroyed int64) {

@@ -17,6 +17,7 @@ import (
 type intro struct {
 	margins  []time.Duration
 	sweep    *views.View                   // from CompareMargins
+	rates    *views.View                   // the same with rare sampling; nil if the sweep has enough damage
 	faults   map[lease.Sources]*views.View // no fault and each fault alone, under unprotected, check and fencing
 	failover *views.View                   // fencing with a lossy failover
 
@@ -28,9 +29,19 @@ type intro struct {
 	survivor              *example // a write that passes the largest margin and overwrites newer work
 }
 
-// experiment returns the experiment of the introduction. Long or crowded runs get fewer trials, so that the report
-// takes about the same time with any parameters.
+// experiment returns the experiment of the introduction.
 func (r *Report) experiment() fencekit.Experiment {
+	e := r.newExperiment()
+	e.Seed = r.opt.Seed
+	e.Workers = r.opt.Workers
+	e.Trials = r.atMost(r.plannedTrials())
+	e.Progress = r.opt.Progress
+	return e
+}
+
+// plannedTrials returns the trials of the introduction. Long or crowded runs get fewer, so that the report takes about
+// the same time with any parameters.
+func (r *Report) plannedTrials() int {
 	e, published := r.newExperiment(), lease.Default()
 	effort := (e.WarmUp() + r.base.Horizon).Seconds() / published.Horizon.Seconds()
 	effort *= float64(r.base.Clients) / float64(published.Clients) * float64(r.base.Writes)
@@ -38,10 +49,7 @@ func (r *Report) experiment() fencekit.Experiment {
 		effort *= 10
 	}
 	const step = 100
-	trials := max(step, int(views.DialTrials/max(effort, 1))/step*step)
-	e.Seed, e.Workers, e.Trials = r.opt.Seed, r.opt.Workers, r.atMost(trials)
-	e.Progress = r.opt.Progress
-	return e
+	return max(step, int(views.DialTrials/max(effort, 1))/step*step)
 }
 
 func (r *Report) sweepMargins(ctx context.Context) error {
@@ -49,8 +57,11 @@ func (r *Report) sweepMargins(ctx context.Context) error {
 	e.Postures = []lease.Posture{lease.Check}
 	r.intro.margins = union(sweepspec.SliderMargins(r.base.Lease), r.base.Margin)
 	f, err := fencekit.CompareMargins(ctx, e, r.intro.margins)
+	if err != nil {
+		return err
+	}
 	r.intro.sweep = views.Of(f)
-	return err
+	return r.measureRates(ctx)
 }
 
 // introduce runs the experiments of the introduction, except the sweep of margins, which drawDial has run.
@@ -105,9 +116,9 @@ func (r *Report) findExamples(ctx context.Context) error {
 	in.race, errs[0] = findRace(ctx, r.experiment(), lower, lease.Unprotected, lease.Fencing)
 	in.repeated, errs[1] = findRace(ctx, r.lossyExperiment(), same, lease.Fencing)
 	if !r.base.EarlyRelease { // which gives each margin another run
-		in.lanes, errs[2] = findLanes(ctx, r.experiment(), in.largest())
+		in.lanes, errs[2] = findLanes(ctx, r.marginExperiment(), in.largest())
 	}
-	if in.atMargin(len(in.margins)-1).harmful > 0 {
+	if in.rates == nil && in.atMargin(len(in.margins)-1).harmful > 0 {
 		in.survivor, errs[3] = findSurvivor(ctx, r.experiment(), in.largest())
 	}
 	return cmp.Or(errs[:]...)

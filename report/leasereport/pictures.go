@@ -100,7 +100,7 @@ func (in *intro) survivorPicture() (template.HTML, error) {
 
 // marginFigure draws one position of the slider: the lanes beside the curves or, without lanes, the margin chart.
 func (r *Report) marginFigure(margin time.Duration) (*plots.Figure, error) {
-	sweep, x := r.intro.sweep.Frame, r.intro.lanes
+	sweep, x := r.intro.curves(), r.intro.lanes
 	if x == nil {
 		return plots.Margin{Chosen: &margin, Lease: r.base.Lease}.Figure(sweep)
 	}

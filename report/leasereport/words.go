@@ -48,6 +48,14 @@ func outcomeUnder(v *views.View, p lease.Posture) outcome {
 // atMargin returns the outcome of the check at one of the slider's margins. Those are the first rows of the sweep.
 func (in *intro) atMargin(i int) outcome { return outcomeOf(in.sweep, i) }
 
+// hasDamage reports whether the curves show damage without a margin.
+func (in *intro) hasDamage() bool {
+	if in.rates != nil {
+		return in.harmRate(0).IsFirm()
+	}
+	return in.atMargin(0).harmful > 0
+}
+
 // harmWords name the count outcome.harmful.
 type harmWords struct{ verb, column string }
 
@@ -144,6 +152,9 @@ func (r *Report) answer() string {
 // tradeOff says what one of the slider's margins leaves, and what it saves and costs against no margin.
 func (r *Report) tradeOff(i int) template.HTML {
 	in := &r.intro
+	if in.rates != nil {
+		return in.rareTradeOff(i)
+	}
 	none, this := in.atMargin(0), in.atMargin(i)
 	left := in.harm().clause(this.harmful)
 	if limit := evidence.UnseenLimit(in.sweep.Frame, lease.NewerOverwritten.String(), i); limit > 0 {
@@ -173,6 +184,9 @@ func (r *Report) marginLimit() template.HTML {
 	const why = "The check and the write are two steps. Once a write has passed the check, nothing stops it, " +
 		"however long it is held up. A clock that is set back can also fool the check. "
 	in := &r.intro
+	if in.rates != nil {
+		return why + in.rareLimit()
+	}
 	last := len(in.margins) - 1
 	for last > 0 && in.atMargin(last).harmful+in.atMargin(last-1).harmful == 0 {
 		last-- // to the smallest margin from which on there is no damage
@@ -202,8 +216,11 @@ func (r *Report) fencingInstead() template.HTML {
 	if bare.harmful == 0 && o.refused == 0 && o.lost == 0 {
 		return ""
 	}
-	text := sentence("Fencing aborts nothing. In the same trials its store refuses %s",
-		formatBoldCount(o.refused, "write"))
+	trials := "the same trials"
+	if in.rates != nil {
+		trials = "the trials of the table at the top"
+	}
+	text := sentence("Fencing aborts nothing. In %s its store refuses %s", trials, formatBoldCount(o.refused, "write"))
 	if o.refusedGood > 0 {
 		text += sentence(", %s of them under a valid lease", o.refusedGood)
 	} else if o.refused > 0 {

@@ -125,6 +125,16 @@ func (c claimChecker) checkMargins() {
 	for _, i := range []int{0, 10, len(in.margins) - 1} {
 		cell := c.table("margin=" + in.margins[i].String())
 		text, _, _ := strings.Cut(plainText(string(c.r.tradeOff(i))), ". Without")
+		if in.rates != nil {
+			e := c.r.marginExperiment()
+			e.Params.Margin = in.margins[i]
+			rate := fencekit.ReadRareRate(frame.Must(fencekit.Compare(c.Context(), e)), lease.NewerOverwritten, 0)
+			c.says(text, "destroyed at most", rate.PerWrite.High > 0 && !rate.IsFirm())
+			if rate.IsFirm() {
+				c.says(text, rate.Often(), true)
+			}
+			continue
+		}
 		if strings.Contains(text, "destroy") {
 			c.counts(text, "# writes? destroy", cell("check", "work_destroyed"))
 		} else {

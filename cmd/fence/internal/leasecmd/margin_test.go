@@ -43,3 +43,29 @@ func TestTheChosenMarginIsMeasured(t *testing.T) {
 		}
 	}
 }
+
+func TestMarginChoosesItsSampling(t *testing.T) {
+	const seldom = "margin --lease 10s --work 2s --pause pareto(300ms,3) --pause-p 0.1 --margins 0s,1s "
+	for args, want := range map[string]bool{
+		seldom + "--brief":                   true,
+		seldom + "-f svg":                    true,
+		seldom + "--sampling plain":          false,
+		seldom + "--trials 100":              false,
+		seldom + "-f svg --pareto":           false,
+		seldom + "--early-release":           false,
+		seldom + "--end cut":                 false,
+		"margin --margins 0s,1s":             false,
+		"margin --margins 2700ms --brief":    true,
+		"margin --margins 0s --sources none": false,
+	} {
+		out := strings.Join(strings.Fields(MustRun(t, Words(args)...)), " ")
+		if got := strings.Contains(out, "used rare sampling") || strings.Contains(out, "of rare sampling"); got != want {
+			t.Errorf("%s: rare sampling is %v, want %v", args, got, want)
+		}
+	}
+	for _, format := range []string{"csv", "json"} {
+		if out := MustRun(t, Words(seldom+"-f "+format)...); strings.Contains(out, "work_destroyed_basis") {
+			t.Errorf("%s: got the columns of rare sampling", format)
+		}
+	}
+}

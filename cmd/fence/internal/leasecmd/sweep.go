@@ -38,6 +38,9 @@ type shown struct {
 	rare     *rareShown                               // nil for a command without --sampling
 	question *question                                // nil for a command without --precision
 	heat     *heat                                    // nil for a command without --heat
+
+	// choose, if set, may change the sampling of the experiment before it runs.
+	choose func(*model, *fencekit.Experiment) error
 }
 
 // of returns the table of a frame.
@@ -99,6 +102,11 @@ func sweepOf(a *cli.App, cmd *cobra.Command, w wants, s shown,
 			}
 			if len(m.args.Combinations) > largeGrid {
 				defer cli.LimitMemory()()
+			}
+			if s.choose != nil {
+				if err := s.choose(m, e); err != nil {
+					return m.writeResult(e, frame.Frame{}, err, presentation{})
+				}
 			}
 			e.Progress = trialProgress(a, e)
 			f, err := experiment(a.Ctx, m, *e)
