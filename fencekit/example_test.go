@@ -125,7 +125,7 @@ func ExampleFailover() {
 	f, err := fencekit.Failover(context.Background(), e)
 	show(f, err, "failover", "posture", "refused", "refused_live", "same_token", "work_destroyed")
 	// Output:
-	// 150 trials (seeds 1 to 150) used default parameters. The trials have pauses, clock steps, network delay, lossy failovers and lossless failovers. Holds are counted after a warm-up of up to 150 s
+	// 150 trials (seeds 1 to 150) used default parameters. The trials have pauses, clock steps, network delay, lossy failovers and lossless failovers
 	// failover   posture  refused  refused_live  same_token  work_destroyed
 	// none       fencing      709             0           0               0
 	// none       strict       709             0           0               0

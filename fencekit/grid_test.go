@@ -84,7 +84,7 @@ func TestGridNamesItsAxes(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := "The trials have pauses and network delay. The rows differ in sources (none, pauses+delay), " +
-		"margin (0s … 2s, 5 values) and rmw (true). Holds are counted after a warm-up of 45 s; fence "
+		"margin (0s … 2s, 5 values) and rmw (true); fence "
 	if !strings.Contains(f.Caption(), want) {
 		t.Errorf("caption: got %s, want it to say %s", f.Caption(), want)
 	}

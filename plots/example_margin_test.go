@@ -92,7 +92,6 @@ func ExampleMargin_postures() {
 	// unlocked writes applied (per trial) and lost updates (per trial) against the margin of the expiry check.
 	// Each setting has 40 trials with pauses,
 	// clock steps and network delay.
-	// Holds are counted after a warm-up of 45 s.
 	// Bands are 95 % intervals.
 	// Where no event was seen,
 	// an open triangle marks the upper limit.

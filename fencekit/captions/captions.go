@@ -63,6 +63,7 @@ func Of(f frame.Frame, shown ...string) Parts {
 		for _, clause := range clauses {
 			p.Clauses = append(p.Clauses, filename.RecordedIn(clause, clauses...))
 		}
+		p.Clauses = append(p.Clauses, evidence.DescribeSamples(evidence.Texts(notes, evidence.Sample)))
 		if isRare {
 			p.Trials += " of rare sampling"
 		}

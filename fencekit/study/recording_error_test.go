@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -114,5 +115,17 @@ func BenchmarkRecording(b *testing.B) {
 				base.Sweep(append(pauses, "margin=0s..2s/250ms", "trials=20000")...)
 			}
 		})
+	}
+}
+
+func TestACaptionNamesAllRecordingsInOneClause(t *testing.T) {
+	const recording = "file(../testdata/rare-pauses.csv)"
+	table := Sweep("pause="+recording, "pause-p=0.1", "wire="+recording, "trials=20")
+	caption := table.shortCaption()
+	if strings.Count(caption, "sampling error") != 1 || !strings.Contains(caption, "pauses and 1,000 recorded delays") {
+		t.Errorf("got %q, want one clause on both recordings", caption)
+	}
+	if caption := table.Parameters().shortCaption(); strings.Contains(caption, "sampling error") {
+		t.Errorf("Parameters has no intervals, but the caption %q", caption)
 	}
 }

@@ -36,6 +36,7 @@ const (
 	Unprotected = "unprotected"  // Text names a protection that the row lacks, and goes with its violations
 	Search      = "search"       // Text says what was searched for, and begins the short caption
 	Summary     = "summary"      // Text is a clause of the short caption, which replaces the description
+	Sample      = "sample"       // Text names a recording whose error the intervals include; see DescribeSamples
 	OldSummary  = "old summary"  // Text is the short caption that a version up to 0.5.0 stored
 	Remark      = "remark"       // Text belongs in both captions
 	Step        = "step"         // Text says how the rows were chosen or combined, which no caption narrates
@@ -55,7 +56,7 @@ const (
 	PresetLease = "preset lease" // Text is the lease that the row's algorithm has by default
 	Unrecorded  = "unrecorded"   // up to 0.10.0: faults longer than any recorded may come Value times an hour
 	ScaledWork  = "scaled work"  // up to 0.10.0: the row has the default work, a share of its lease of Value seconds
-	WarmUp      = "warm-up"      // the row's trials ran for Value seconds before they were counted; omitted for 0
+	WarmUp      = "warm-up"      // the row's trials ran for Value seconds before they were counted; see WarmUpNote
 	RareFault   = "rare fault"   // only Value runs had the recurring fault Text; see RareFaultNotes
 
 	rareFaultCaveat = "few faults" // Text is the caveat that goes with RareFault

@@ -10,6 +10,18 @@ import (
 	"fence/internal/timetext"
 )
 
+// unstated is the text of the note on a warm-up that captions omit.
+const unstated = "auto"
+
+// WarmUpNote returns the note on a warm-up other than 0. Only one that isStated appears in captions.
+func WarmUpNote(length time.Duration, isStated bool) frame.Note {
+	n := frame.Note{Kind: WarmUp, Value: length.Seconds()}
+	if !isStated {
+		n.Text = unstated
+	}
+	return n
+}
+
 // WarmUpsByRow returns the warm-ups other than 0 that each row rests on. A summary may have several.
 func WarmUpsByRow(f frame.Frame) [][]time.Duration {
 	all := make([][]time.Duration, f.Rows())
@@ -41,9 +53,10 @@ func DescribeWarmUps(all []time.Duration) string {
 	return clause + timetext.Exact(shortest) + " to " + timetext.Exact(longest)
 }
 
-// WarmUpClause is like [DescribeWarmUps] for a frame. It names the rows that had a warm-up, unless all had one.
+// WarmUpClause is like [DescribeWarmUps] for a frame. It names the rows that had a warm-up, unless all had one. It
+// returns "" if no warm-up is to be stated.
 func WarmUpClause(f frame.Frame) string {
-	if FindNotes(f, WarmUp) == nil {
+	if !slices.ContainsFunc(FindNotes(f, WarmUp), func(n frame.Note) bool { return n.Text != unstated }) {
 		return ""
 	}
 	byRow := WarmUpsByRow(f)

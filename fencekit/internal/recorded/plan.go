@@ -31,7 +31,6 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
 	"fence/internal/sliceutil"
-	"fence/internal/textutil"
 )
 
 const mostSections = 16
@@ -193,25 +192,21 @@ func (p *Plan) addProbes(probe Run, lease, harmful time.Duration) {
 }
 
 // Describe returns the clause that says which recordings the intervals allow for, or "" if there are none.
-func Describe(uses []Use) string {
-	var samples []string
-	for _, u := range uses {
-		sample := frame.Counted(len(u.Durations), "recorded "+u.Noun)
-		if u.IsFitted() {
-			sample += " with a fitted tail"
-		}
-		samples = append(samples, sample)
+func Describe(uses []Use) string { return evidence.DescribeSamples(sliceutil.Map(uses, Use.sample)) }
+
+// sample returns a phrase such as "300 recorded pauses".
+func (u Use) sample() string {
+	sample := frame.Counted(len(u.Durations), "recorded "+u.Noun)
+	if u.IsFitted() {
+		sample += " with a fitted tail"
 	}
-	if samples == nil {
-		return ""
-	}
-	return "intervals include the sampling error of " + textutil.Few(sliceutil.Distinct(samples), 3, "and")
+	return sample
 }
 
 // Notes returns the notes for every cell of a row whose intervals include the error of some recordings.
 func Notes(uses []Use) (notes []frame.Note) {
 	for _, u := range uses {
-		notes = append(notes, frame.Note{Kind: evidence.Summary, Text: Describe([]Use{u})})
+		notes = append(notes, frame.Note{Kind: evidence.Sample, Text: u.sample()})
 	}
 	if HasFit(uses) {
 		notes = append(notes, evidence.CaveatNotes(assumption)...)
