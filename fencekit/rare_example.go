@@ -10,7 +10,6 @@ import (
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/lease"
 	"fence/internal/ratetext"
-	"fence/internal/textutil"
 )
 
 // rareEvent is a counter for which an example run can be shown, with the clause that describes it.
@@ -141,10 +140,7 @@ func (r *RareRun) Describe(ctx context.Context, e Experiment, rates frame.Frame)
 	}
 	const method = " To find an example, the simulation added extra faults. The rate above is corrected for this."
 	what := fmt.Sprintf("With %s, %s in this trial. ", lease.PostureNamed(posture).Phrase(), x.words)
-	caveat := " " + evidence.TailSentence("The rate holds")
-	if e.hasFit() {
-		caveat = " " + textutil.Capitalize(evidence.AssumedFit) + "."
-	}
+	caveat := " " + evidence.TailSentence(rates, "The rate holds")
 	rate := ReadRareRate(rates, x.counter, 0)
 	summary = describeRarity(rate, chosen)
 	full = what + summary + method + caveat

@@ -39,8 +39,12 @@ func (e *Experiment) recordings() []recorded.Use {
 	return listRecordings(&e.Params)
 }
 
-// hasFit reports whether the trials draw from a fitted tail.
-func (e *Experiment) hasFit() bool { return recorded.HasFit(e.recordings()) }
+// restsOnFit reports whether the trials draw from a fitted tail, and have no pauses whose tail is merely assumed.
+func (e *Experiment) restsOnFit() bool {
+	p := &e.Params
+	assumesPauses := p.Sources&lease.Pauses != 0 && p.Pause.Sources() == nil
+	return recorded.HasFit(e.recordings()) && !assumesPauses
+}
 
 // inRun returns the experiment as an extra run has it. It keeps the chosen warm-up.
 func (e *Experiment) inRun(run *recorded.Run) *Experiment {

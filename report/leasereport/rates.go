@@ -109,5 +109,5 @@ func (in *intro) rareLimit() template.HTML {
 	return sentence("With a margin of %s, which aborts %s of all writes, %s. Such damage is too rare to count in "+
 		"ordinary trials, so this section comes from trials with extra faults, and corrects for them. %s",
 		timetext.Exact(in.margins[last]), in.abortShare(last), in.harmClause(last),
-		evidence.TailSentence("Its rates hold"))
+		evidence.TailSentence(in.curves(), "Its rates hold"))
 }

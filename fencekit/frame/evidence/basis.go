@@ -2,9 +2,11 @@ package evidence
 
 import (
 	"math"
+	"slices"
 	"strings"
 
 	"fence/fencekit/frame"
+	"fence/internal/textutil"
 )
 
 // Estimated is the value of a _basis column for a rate with enough hits for an estimate.
@@ -34,8 +36,13 @@ func IsUnreached(basis string) bool {
 	return basis == FewFailovers || basis == FewSteps || basis == FewRivals
 }
 
-// TailSentence returns the sentence that qualifies a result. subject begins it, as "The rate holds" does.
-func TailSentence(subject string) string {
+// TailSentence returns the sentence that qualifies a result of rare sampling, which is in f. subject begins it, as
+// "The rate holds" does.
+func TailSentence(f frame.Frame, subject string) string {
+	assumesTails := slices.ContainsFunc(FindNotes(f, Tails), IsCaveat)
+	if FindNotes(f, Fitted) != nil && !assumesTails {
+		return textutil.Capitalize(AssumedFit) + "."
+	}
 	return subject + " only if your pause and delay distributions have accurate tails."
 }
 

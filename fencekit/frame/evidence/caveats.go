@@ -175,7 +175,11 @@ func WithScope(f frame.Frame, note frame.Note) string {
 
 // hasNote returns a function that reports whether a row has a note, or another that states the same caveat.
 func hasNote(f frame.Frame, note frame.Note) func(row int) bool {
-	f = f.WithoutNotes(func(n frame.Note) bool { return identity(n) != identity(note) })
+	// These name a recording or the numbers of one cell, which are not true of other rows.
+	isSpecific := note.Kind == ShortRecording || note.Kind == Fitted && note.Value > 1
+	f = f.WithoutNotes(func(n frame.Note) bool {
+		return identity(n) != identity(note) || isSpecific && n.Text != note.Text
+	})
 	columns := sliceutil.Where(Columns(f), func(c frame.Column) bool { return frame.Must(frame.New(c)).Notes() != nil })
 	return func(row int) bool {
 		return slices.ContainsFunc(columns, func(c frame.Column) bool { return len(c.Notes(row)) > 0 })

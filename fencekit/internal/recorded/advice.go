@@ -51,7 +51,10 @@ func (p *Plan) blame(c Cell) evidence.Caveat {
 	// A fit says little about an event that the recording has seen a few dozen times.
 	const mostSections = 3
 	isRare := widest.Share > 0 && ofSections < mostSections*distance
-	if !isRare || widest.IsFitted() || !widest.CanBeFitted() {
+	if widest.IsFitted() {
+		return blaming("the fitted recording "+widest.name(), recordLonger)
+	}
+	if !isRare || !widest.CanBeFitted() {
 		return blaming(widest.name(), recordLonger)
 	}
 	fit := filename.AsFit(durationtable.FileText(widest.name(), widest.Column))

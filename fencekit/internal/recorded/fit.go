@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/frame/evidence"
 	"fence/fencekit/interval"
 	"fence/internal/ratetext"
+	"fence/internal/sliceutil"
 )
 
 // This file bounds the error of fitted tails.
@@ -199,9 +200,23 @@ func (c Cell) priceNotes(high float64, in frame.Column) []frame.Note {
 	}
 	price := assumption
 	price.Size = ratetext.RoundUp(without / high)
-	price.Fact += "; without the fit, the upper limit for " + in.Heading().Words + " would be " + formatLimit(without) +
-		", or " + ratetext.Number(without/high) + " times as high"
+	price.Fact += "; without the fit" + c.ofDecisiveFit() + ", the upper limit for " + in.Heading().Words +
+		" would be " + formatLimit(ratetext.RoundUp(without)) + ", or " + ratetext.Number(without/high) + " times as high"
 	return evidence.CaveatNotes(price)
+}
+
+// ofDecisiveFit returns " of NAME" for the fit that lowers the upper limit most, or "" if only one recording is used.
+func (c Cell) ofDecisiveFit() string {
+	if c.plan == nil || len(c.plan.recordings) == 1 {
+		return ""
+	}
+	probes := sliceutil.Where(c.plan.Runs, func(run Run) bool { return run.kind == unfittedProbeRun })
+	largest, _ := largestEffects(c.fit.unseen)
+	i := slices.Index(c.fit.unseen, largest)
+	if i < 0 {
+		return ""
+	}
+	return " of " + c.plan.recordings[probes[i].recording].name()
 }
 
 func formatLimit(x float64) string {

@@ -70,5 +70,5 @@ func noRareRun(e *fencekit.Experiment, rates frame.Frame) error {
 		why = "it is " + late.Basis
 	}
 	return fmt.Errorf("rare sampling found no unlocked write under %s: %s. %s Change the parameters, "+
-		"or choose any trial with --seed", e.Postures[0].Name, why, evidence.TailSentence("That holds"))
+		"or choose any trial with --seed", e.Postures[0].Name, why, evidence.TailSentence(rates, "That holds"))
 }
