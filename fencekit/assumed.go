@@ -63,6 +63,7 @@ func (e *Experiment) VariantOf(user *Experiment) {
 		return user.gives(name) || user.isFiled(name)
 	})
 	e.hadOwnFault = user.hasOwnFault()
+	e.keepsSampling = user.keepsSampling
 }
 
 // AllowAssumed lets the experiment run although a default completes one of its faults, or its default work is too long.

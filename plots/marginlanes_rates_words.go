@@ -114,7 +114,11 @@ func (r rateCurves) answer() string {
 }
 
 func (r rateCurves) abortClause() string {
-	switch r.aborts.known {
+	known := r.aborts.known
+	if known == rateEstimated && r.aborts.High > vagueFactor*r.aborts.Estimate {
+		known = rateBetween
+	}
+	switch known {
 	case rateUnknown:
 		return "the share of aborted writes is unknown"
 	case rateZero:

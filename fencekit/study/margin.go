@@ -33,8 +33,8 @@ import (
 //   - margin: up to 20 round steps, to five sixths of the shortest lease. These also replace a single margin of [Set].
 //   - postures: check. Postures without a check are left out, since no margin affects them.
 //   - sampling: rare if plain trials would see fewer than about 30 destroyed writes; see [fencekit.ChooseSampling].
-//   - trials: 20,000 plain or 50,000 rare ones, or fewer if each takes long. Rare sampling runs more if the smallest
-//     margin has too few hits for an estimate.
+//   - trials: 20,000 plain or 50,000 rare ones, or fewer if each takes long. Rare sampling runs four times as many
+//     if the smallest margin has too few hits for an estimate.
 //
 // The text file beside a saved picture has the resulting call of Sweep, which returns the numbers as a table.
 func Margin(words ...string) Figure { return Model{}.Margin(words...) }
@@ -47,7 +47,8 @@ func (m Model) Margin(words ...string) Figure {
 	words, choseTrials := m.marginWords(words, inputs)
 	t := m.sweep(words, inputs)
 	if choseTrials && !t.isInterrupted() && t.lacksHits() {
-		t = m.sweep(notReplaced(words, []string{"trials"}), inputs)
+		const moreTrials = 4
+		t = m.sweep(withWord(words, fmt.Sprint("trials=", moreTrials*t.source.grid.Experiment.Trials)), inputs)
 	}
 	if t.isInterrupted() {
 		fail("Margin: the sweep was interrupted")
@@ -56,9 +57,6 @@ func (m Model) Margin(words ...string) Figure {
 }
 
 // lacksHits reports whether rare sampling has seen damage at the smallest margin, but too seldom for an estimate.
-//
-// Only then does Margin leave the number of trials to rare sampling. That waits for hits in every row, and so runs
-// ten times as long for the sake of margins that abort nearly every write.
 func (t Table) lacksHits() bool {
 	if !fencekit.HasRareRates(t.f) {
 		return false
@@ -119,8 +117,8 @@ func (m Model) marginWords(given []string, inputs gridInputs) (words []string, c
 		words = withWord(words, "sampling=rare")
 		g.Experiment.Sampling = fencekit.RareSampling
 	}
-	if choseTrials && g.Experiment.Sampling == fencekit.RareSampling { // unequal weights make its hits count for less
-		words = withWord(words, fmt.Sprint("trials=", g.Experiment.Trials*5/2))
+	if choseTrials && g.Experiment.Sampling == fencekit.RareSampling {
+		words = withWord(words, fmt.Sprint("trials=", sweepspec.RareTrialsForPicture(g.Combinations[0])))
 	}
 	return words, choseTrials
 }

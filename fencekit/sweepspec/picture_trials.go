@@ -18,6 +18,12 @@ func TrialsForPicture(e fencekit.Experiment) int {
 	return n / unit * unit
 }
 
+// RareTrialsForPicture is like [TrialsForPicture] for rare sampling, whose unequal weights make hits count for less.
+func RareTrialsForPicture(e fencekit.Experiment) int {
+	e.Sampling = fencekit.PlainSampling
+	return TrialsForPicture(e) * 5 / 2
+}
+
 // countWork returns the number of attempts, grants, writes, clock steps and failovers in the first trial.
 func countWork(e fencekit.Experiment) int {
 	e.Postures, e.OnHorizon = []lease.Posture{lease.Unprotected}, func(fencekit.HorizonCheck) {}

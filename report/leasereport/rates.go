@@ -31,6 +31,7 @@ func (r *Report) measureRates(ctx context.Context) error {
 	e := r.marginExperiment()
 	pilot := e
 	pilot.Params.Margin = 0
+	pilot.Sampling = r.asked.Sampling
 	pilot.Trials = r.plannedTrials() // a limit on the trials must not change the kind of report
 	sampling, err := fencekit.ChooseSampling(ctx, pilot)
 	if err != nil || sampling == fencekit.PlainSampling {
