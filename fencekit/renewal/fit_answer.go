@@ -17,10 +17,10 @@ import (
 
 // This file words an answer that rests on a fitted tail.
 
-// HasOnlyLimits reports whether a rate of the advice is shown without its estimate. That is so if the advice rests on a
-// fit, and the interval begins at 0 or spans more than a factor of 1,000.
+// HasOnlyLimits reports whether a rate of the advice is shown without its estimate. That is so if its interval spans
+// more than a factor of 1,000, or if it rests on a fit and begins at 0.
 func (a *Advice) HasOnlyLimits(v interval.Interval) bool {
-	return a.isFitted() && ratetext.IsTooWide(v.Low, v.High)
+	return (a.isFitted() || v.Low > 0) && ratetext.IsTooWide(v.Low, v.High)
 }
 
 // isFitted reports whether a fitted tail can change the rates.
@@ -74,6 +74,8 @@ func (a *Advice) verdictOnLimits() string {
 		text = "The lease does not hold."
 	case a.doubted():
 		text = "The recording cannot say whether the lease holds, since it may be incomplete."
+	case lost.High > allowed && !a.isFitted():
+		text = "The recording is too short to show whether the lease holds."
 	case lost.High > allowed:
 		text = "Even with the fit, the recording is too short to show whether the lease holds."
 	case a.Target > 0:
