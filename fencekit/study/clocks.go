@@ -21,13 +21,16 @@ type clockColumn struct {
 	times  []float64 // in any unit; NaN for a missing cell
 }
 
+const clockWords = `(t|time|clock|elapsed|start|end|epoch|tick|(milli)?sec(ond)?s?|ms|minutes?|hours?|days?|weeks?)`
+
 var (
 	// instantName matches the names, without their units, that mean a point in time.
-	instantName = lazyregexp.New(`(?i)timestamp|unix|[_ ](at|ts)$|^(ts|date|datetime|clock|uptime)$|` +
-		`(start|begin|end|finish|event|arrival|creation|create|update)[_ ]?time$`)
+	instantName = lazyregexp.New(`(?i)timestamp|unix|[_ ](at|ts)$|^(ts|date|datetime|uptime)$|` +
+		`(^|[_ ])(start|begin|end|finish|event|arrival|creation)[_ ]?time$`)
 	// clockName matches those that may also mean a duration.
-	clockName = lazyregexp.New(`(?i)(^|[_ ])(t|time|elapsed|start|end|epoch|tick|` +
-		`(milli)?sec(ond)?s?|ms|minutes?|hours?|days?|weeks?)$`)
+	clockName = lazyregexp.New(`(?i)(^|[_ ])` + clockWords + `$`)
+	// plainClockName matches those of them that do not say what took the time, as response_time does.
+	plainClockName = lazyregexp.New(`(?i)^((sim|simulation|wall|log|sample|elapsed|relative)[_ ])?` + clockWords + `$`)
 	// perTime matches the names of rates.
 	perTime = lazyregexp.New(`(?i)[_ ]per[_ ]`)
 )
@@ -57,7 +60,9 @@ func (g Groups) clocks(candidates []frame.Column, groups [][]int) (clocks []cloc
 		}
 		times := c.Floats()
 		bare, _ := colname.CutUnit(c.Name)
-		if instantName.MatchString(bare) || followsRows(times, groups) || isRegular(times) || c.HasTimes() {
+		// Durations follow the rows too, once the table is sorted by them.
+		isInOrder := plainClockName.MatchString(bare) && followsRows(times, groups)
+		if instantName.MatchString(bare) || isInOrder || isRegular(times) || c.HasTimes() {
 			clocks = append(clocks, clockColumn{c, times})
 		}
 	}

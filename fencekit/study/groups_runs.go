@@ -1,10 +1,12 @@
 package study
 
 import (
+	"math"
 	"slices"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
+	"fence/fencekit/internal/means"
 	"fence/fencekit/nb"
 	"fence/internal/colname"
 	"fence/internal/sliceutil"
@@ -98,6 +100,44 @@ func (g Groups) withLimitsOverRuns(t Table, c frame.Column) Table {
 		}
 	}
 	return t.withCells(low.Name, lows).withCells(high.Name, highs)
+}
+
+// withLimitsOverEachKey widens the interval in t, the result of Mean, if the rows of a group differ in several
+// parameters. The hosts of one run, for example, share that run's error. So the interval is at least as wide as that
+// over the means for the values of each parameter.
+func (g Groups) withLimitsOverEachKey(t Table, c frame.Column) Table {
+	keys := g.over()
+	low, high, ok := t.limitsOf(t.column(c.Name))
+	if !ok || len(keys) < 2 {
+		return t
+	}
+	values, estimates := c.Floats(), t.column(c.Name).Floats()
+	least, most := rangeOfValues(c, values)
+	lows, highs := low.Floats(), high.Floats()
+	for _, key := range sliceutil.Map(keys, g.t.column) {
+		for i, rows := range g.t.rowsByKey(g.by) {
+			margin := marginOverMeans(values, rows, key)
+			lows[i] = min(lows[i], max(least, estimates[i]-margin))
+			highs[i] = max(highs[i], min(most, estimates[i]+margin))
+		}
+	}
+	return t.withCells(low.Name, lows).withCells(high.Name, highs)
+}
+
+// marginOverMeans returns half the width of Student's interval over the mean of some rows for each value of a key. It
+// returns 0 if the key has only one value.
+func marginOverMeans(values []float64, rows []int, key frame.Column) float64 {
+	rows = sliceutil.Where(rows, func(row int) bool { return !math.IsNaN(values[row]) })
+	byValue := sliceutil.GroupBy(rows, key.Text)
+	var sums means.Sums
+	for _, value := range sliceutil.Distinct(sliceutil.Map(rows, key.Text)) {
+		sums.Add(sumAt(values, byValue[value]) / float64(len(byValue[value])))
+	}
+	if sums.N < 2 {
+		return 0
+	}
+	v := sums.Mean(means.Number, 0.95)
+	return (v.High - v.Low) / 2
 }
 
 // notingRuns says what the intervals in t, a summary of the user's own summaries, are over.
