@@ -132,8 +132,8 @@ type Reader struct {
 	remarks        []remark
 	passed         [][]Suspect // single lines that were left out, and the lines of each row that has several
 
-	hasRowCalledSum bool   // some row of data is called total or the like
-	ambiguous       *Error // ends the reading, unless more data follow; see watchLastRow
+	nameLikeSum string // of the latest row of data that is called total or the like
+	ambiguous   *Error // ends the reading, unless more data follow; see watchLastRow
 
 	empty     []string // see noCells
 	timedRows int      // of the first timeSample rows, those that begin with a time

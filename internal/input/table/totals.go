@@ -98,8 +98,9 @@ func (t *Reader) watchLastRow(row Row, label int) {
 	if label != sumLabel {
 		return // an average may follow the total
 	}
-	isUsualName := t.hasRowCalledSum
-	t.hasRowCalledSum = true
+	name := row.Cells[row.first()].Text
+	isUsualName := name == t.nameLikeSum // an earlier Subtotal does not make a Total data
+	t.nameLikeSum = strings.Clone(name)
 	t.ambiguous = nil
 	hasTime := slices.ContainsFunc(row.Cells, func(c Cell) bool { return c.figure() && !c.numeric() })
 	isAmount := func(c Cell) bool { return c.numeric() || IsNumber(withoutUnit(c.Text)) }
