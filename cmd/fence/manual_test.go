@@ -3,6 +3,7 @@
 package main
 
 import (
+	"fmt"
 	"os"
 	"regexp"
 	"slices"
@@ -97,7 +98,11 @@ func TestExamplesRun(t *testing.T) {
 	if err := os.Rename("checkout.otlp.json", "data/traces/checkout.otlp.json"); err != nil {
 		t.Fatal(err)
 	}
-	WriteFile(t, "pauses.csv", "# recorded: 100s\npause_ms\n4000\n")
+	pauses := []byte("# recorded: 1h\npause_ms\n")
+	for i := range 500 { // enough for a fit
+		pauses = fmt.Appendf(pauses, "%d\n", 40000/(10+i))
+	}
+	WriteFile(t, "pauses.csv", string(pauses))
 	WriteFile(t, "postmortem.md", "```timeline\n0 | svc | grant | lock=L to=A token=1 until=1000\n```\n")
 	WriteFile(t, "checkout.log", MustRun(t, "run", "checkout", "-f", "log"))
 	WriteFile(t, "pod-a.log", "I0302 10:00:00.120000 1 l.go:1] successfully acquired lease n/l\n")

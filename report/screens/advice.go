@@ -27,6 +27,14 @@ func Advice(a *renewal.Advice, command string) *document.Brief {
 			return shorter
 		}
 	}
+	if b.Scrolls && a.Assessment.FitHint != "" { // --all has it, and the risks matter more
+		plain := *a
+		plain.Assessment = new(*a.Assessment)
+		plain.Assessment.FitHint = ""
+		if shorter := Advice(&plain, command); !shorter.Scrolls {
+			return shorter
+		}
+	}
 	return b
 }
 

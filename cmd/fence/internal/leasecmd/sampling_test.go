@@ -233,7 +233,7 @@ func TestAPlainTableWithoutEventsSuggestsRareSampling(t *testing.T) {
 	const zeros = "; try --sampling rare."
 	for line, want := range map[string]bool{
 		"compare" + OneLongPause:                      true,
-		"margin -f md" + OneLongPause:                 true,
+		"margin -f md --trials 150" + OneLongPause:    true,
 		"grid --vary margin=0s,1s" + OneLongPause:     true,
 		"compare --postures fencing" + OneLongPause:   false,
 		"compare -f csv" + OneLongPause:               false,
