@@ -52,7 +52,7 @@ func TestRatesOfAMarginAreLegible(t *testing.T) {
 			frame.Must(answer.Figure(run)), frame.Must(answer.Figure(nil)), frame.Must(answer.MarginLanes.Figure(run)),
 		}
 		for i, figure := range figures {
-			for _, width := range []vg.Length{plots.SingleColumn, plots.DoubleColumn} {
+			for _, width := range []vg.Length{22 * plots.Paper().LabelSize, plots.SingleColumn, plots.DoubleColumn} {
 				figure.Width = width
 				for _, finding := range overlaps(t, figure) {
 					t.Errorf("figure %d, margin %v, width %v: %s", i, margin, width, finding)

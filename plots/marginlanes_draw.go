@@ -60,11 +60,11 @@ func (b marginBody) Height(p *canvas.Renderer, width vg.Length) vg.Length {
 	case b.writes == nil && curvesBeside(p, width):
 		return b.curves.columnHeight(p) // as with lanes, so that a slider does not resize the figure
 	case b.writes == nil:
-		return remark + b.curves.rowHeight(p)
+		return remark + b.curves.heightAt(p, width)
 	case curvesBeside(p, width):
 		return max(remark+b.lanesHeight(p), b.curves.columnHeight(p))
 	}
-	return remark + b.lanesHeight(p) + b.curves.rowHeight(p) + p.LabelSize
+	return remark + b.lanesHeight(p) + b.curves.heightAt(p, width) + p.LabelSize
 }
 
 func (b marginBody) Draw(p *canvas.Renderer, c draw.Canvas) {
@@ -78,7 +78,7 @@ func (b marginBody) Draw(p *canvas.Renderer, c draw.Canvas) {
 		b.curves.draw(p, draw.Crop(c, size.X-width, 0, 0, 0))
 		c.Max.X -= width + 2*p.LabelSize
 	default:
-		height := size.Y * b.curves.rowHeight(p) / b.Height(p, size.X)
+		height := size.Y * b.curves.heightAt(p, size.X) / b.Height(p, size.X)
 		b.curves.draw(p, draw.Crop(c, 0, 0, 0, height-size.Y))
 		c.Min.Y += height + p.LabelSize
 	}

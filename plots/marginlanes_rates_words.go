@@ -140,23 +140,26 @@ func (r rateCurves) harmClause() string {
 	if !r.isYearly {
 		often, oftenAtMost = oftenInWrites, oftenInWritesAtMost
 	}
-	switch x := r.harm; {
+	// Two rates in one sentence must have the same form. If the upper limit is "so many times", so is the other.
+	x := r.harm
+	isFrequent := x.High >= 0.5
+	switch {
 	case x.known == rateUnknown:
 		return "the damage is unknown"
 	case x.known == rateZero:
 		return "no work is destroyed"
 	case x.known == rateEstimated && x.High <= vagueFactor*x.Estimate:
-		text := "work is destroyed about " + often(x.Estimate)
 		if r.isYearly && x.Estimate < 1 && x.High > 1 { // or it would read as rarer than once a year
-			text += " (at most " + oftenAtMost(x.High) + ")"
+			return "work is destroyed about " + ratetext.Times(x.Estimate) + " a year (at most " +
+				oftenAtMost(x.High) + ")"
 		}
-		return text
-	case x.Low >= 1: // both limits have the same unit
+		return "work is destroyed about " + often(x.Estimate)
+	case !(x.Low > 0) || ratetext.IsTooWide(x.Low, x.High): // such a lower limit says nothing
+		return "work is destroyed at most " + oftenAtMost(x.High)
+	case isFrequent:
 		return "work is destroyed " + ratetext.Number(ratetext.RoundDown(x.Low)) + " to " + oftenAtMost(x.High)
-	case x.Low > x.High/1000: // a lower limit that is further away says nothing
-		return "work is destroyed between " + often(x.Low) + " and " + oftenAtMost(x.High)
 	}
-	return "work is destroyed at most " + oftenAtMost(r.harm.High)
+	return "work is destroyed between " + often(x.Low) + " and " + oftenAtMost(x.High)
 }
 
 // oftenInWrites is like ratetext.Often for a rate per million writes.
