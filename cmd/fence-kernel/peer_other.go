@@ -6,3 +6,6 @@ import "net"
 
 // peerUser identifies no peer, since only Linux lists the users of TCP sockets in a file.
 func peerUser(net.Conn) (user int, isKnown bool) { return 0, false }
+
+// isListed reports false, for the same reason.
+func isListed(net.Listener) bool { return false }

@@ -41,32 +41,56 @@ type guardedTransport struct {
 
 func (t guardedTransport) Listen(ctx context.Context, address string) (net.Listener, error) {
 	l, err := t.Transport.Listen(ctx, address)
-	return guardedListener{l, t.users}, err
+	if err != nil {
+		return nil, err
+	}
+	return guard(l, t.users), nil
 }
 
 type guardedListener struct {
 	net.Listener
 	users []int
+	// seesLoopback is true if the system lists its sockets. Then an honest peer on loopback can be identified.
+	seesLoopback bool
 }
 
-// refusedUsers holds the users that have been logged. ZeroMQ connects again ten times a second.
-var refusedUsers sync.Map
+// guard returns a listener that admits only the given users of this machine.
+func guard(l net.Listener, users []int) guardedListener {
+	return guardedListener{Listener: l, users: users, seesLoopback: isListed(l)}
+}
 
-// Accept returns the next connection whose peer is not known to be another user of this machine.
+// loggedRefusals holds the peers that have been logged. ZeroMQ connects again ten times a second.
+var loggedRefusals sync.Map
+
+// Accept returns the next connection that is not refused.
 func (l guardedListener) Accept() (net.Conn, error) {
 	for {
 		conn, err := l.Listener.Accept()
 		if err != nil {
 			return nil, err
 		}
-		user, isKnown := peerUser(conn)
-		if !isKnown || slices.Contains(l.users, user) {
+		peer := l.refusedPeer(conn)
+		if peer == "" {
 			return conn, nil
 		}
-		if _, isLogged := refusedUsers.LoadOrStore(user, true); !isLogged {
-			fmt.Fprintf(os.Stderr, "fence-kernel: closing the connections of user %d: only the kernel's user, root "+
-				"and the owner of the connection file may connect\n", user)
+		if _, isLogged := loggedRefusals.LoadOrStore(peer, true); !isLogged {
+			fmt.Fprintf(os.Stderr, "fence-kernel: closing the connections of %s: only the kernel's user, root "+
+				"and the owner of the connection file may connect\n", peer)
 		}
 		conn.Close()
 	}
+}
+
+// refusedPeer describes the peer of a connection that must be closed, or returns "".
+func (l guardedListener) refusedPeer(conn net.Conn) string {
+	user, isKnown := peerUser(conn)
+	address, isTCP := conn.RemoteAddr().(*net.TCPAddr)
+	isOnLoopback := isTCP && address.IP.IsLoopback()
+	switch {
+	case isKnown && !slices.Contains(l.users, user):
+		return fmt.Sprint("user ", user)
+	case !isKnown && isOnLoopback && l.seesLoopback:
+		return "a local peer whose user cannot be identified (the transport ipc avoids this)"
+	}
+	return ""
 }
