@@ -7,8 +7,9 @@ import (
 	"fence/fencekit/frame"
 )
 
-// BenchmarkMillionRows measures a sweep with a row for each trial, whose cells have notes. It uses only what version
-// 0.5.0 has, so that it can be copied there for a comparison.
+// BenchmarkMillionRows measures a sweep with a row for each trial, whose cells have notes. The baseline is version
+// 0.5.0, which has no notes, so the benchmark uses only what that has and can be copied there. Reading, filtering and
+// grouping may take 1.2 times the baseline's CPU time, and writing 1.4 times.
 func BenchmarkMillionRows(b *testing.B) {
 	b.Setenv("FENCE_CACHE", "off")
 	table := Sweep("margin=0s..1s/250ms", "postures=check,fencing", "trials=100000", "rows=trials", "horizon=30s")
