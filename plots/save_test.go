@@ -7,11 +7,13 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
 	"gonum.org/v1/plot/vg"
 
+	"fence/fencekit/frame"
 	"fence/plots"
 )
 
@@ -30,9 +32,34 @@ func TestSaveWritesTheFigureAndItsText(t *testing.T) {
 		if want := bytesOf(t, figure, format); !bytes.Equal(got, want) {
 			t.Errorf("%s: holds other bytes than Bytes gives", name)
 		}
-		if text, err := os.ReadFile(path + ".txt"); err != nil || string(text) != figure.TextFor(format) {
+		text, err := os.ReadFile(path + ".txt")
+		text = regexp.MustCompile(`\nChecksum: \w+\n`).ReplaceAll(text, nil)
+		if err != nil || string(text) != figure.TextFor(format) {
 			t.Errorf("%s.txt: got %q and %v, want what TextFor gives", name, text, err)
 		}
+	}
+}
+
+func TestSaveKeepsAnEditedText(t *testing.T) {
+	t.Chdir(t.TempDir())
+	points := frame.Must(frame.New(frame.Floats("x", []float64{0, 1}), frame.Floats("y", []float64{0, 1})))
+	save := func(title string) (text string) {
+		if err := frame.Must(plots.Curves{X: "x", Y: "y", Title: title}.Figure(points)).Save("a.svg"); err != nil {
+			t.Fatal(err)
+		}
+		return string(frame.Must(os.ReadFile("a.svg.txt")))
+	}
+	save("First")
+	edited := save("Second") + "My sentence.\n"
+	if err := os.WriteFile("a.svg.txt", []byte(edited), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if got := save("Second"); got != edited || len(frame.Must(os.ReadDir("."))) != 2 {
+		t.Errorf("with the same picture, the text is %q", got)
+	}
+	got := save("Third")
+	if kept, _ := os.ReadFile("a.svg.old.txt"); !strings.HasPrefix(got, "Third") || string(kept) != edited {
+		t.Errorf("with another picture, the text is %q, and the old one %q", got, kept)
 	}
 }
 

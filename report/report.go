@@ -16,6 +16,7 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"log"
 	"path/filepath"
 	"strings"
 
@@ -106,7 +107,13 @@ func (r *Report) Save(name string) error {
 		}
 		defer folder.Abort()
 		r.files.Page.Title, r.files.Page.Command = r.Title, r.Command
-		return r.files.Save(context.Background(), folder)
+		if err := r.files.Save(context.Background(), folder); err != nil {
+			return err
+		}
+		for _, remark := range r.files.Remarks {
+			log.Printf("report: %s", remark)
+		}
+		return nil
 	}
 	file, err := outfile.Create(name)
 	if err != nil {

@@ -5,12 +5,12 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 
+	"fence/internal/description"
 	"fence/internal/lazyregexp"
 	"fence/internal/notebook/slider"
 	"fence/internal/sliceutil"
@@ -20,8 +20,8 @@ import (
 // exportFolder is where the Export button writes, relative to the notebook.
 const exportFolder = "figures"
 
-// exportFormats are the choices beside the Export button.
-var exportFormats = []string{"pdf", "svg", "png", "eps"}
+// exportFormats are the choices beside the Export button. The first is the default.
+var exportFormats = []string{"png", "pdf", "svg", "eps"}
 
 // figuresOf returns the figures among the values of a drawing, including those that it has shown by itself.
 func figuresOf(values []any) (figures []any) {
@@ -69,7 +69,7 @@ func exportFigures(drawn []any, v Values, format string) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		path := freePath(exportName(printed, v), format, content, printed.TextFor(format))
+		path := freePath(exportName(printed, v), format, content)
 		if err := printed.SaveForPaper(path); err != nil {
 			return "", err
 		}
@@ -92,18 +92,21 @@ func exportName(figure any, v Values) string {
 	return strings.ToValidUTF8(name[:min(len(name), 180)], "") // a file's name has at most 255 bytes
 }
 
-// freePath returns the first path for a name at which no other figure is stored, and beside which no other text is.
-func freePath(name, format string, content []byte, text string) string {
-	isFree := func(path string, content []byte) bool {
-		stored, err := os.ReadFile(path)
-		return err != nil || bytes.Equal(stored, content) // if it cannot be read, writing it will report the reason
+// freePath returns the first path for a name that has the same figure, or neither a figure nor an edited description.
+func freePath(name, format string, content []byte) string {
+	isFree := func(path string) bool {
+		if stored, err := description.ReadFile(path); err == nil {
+			return bytes.Equal(stored, content)
+		}
+		text, _ := description.ReadFile(path + ".txt") // if it cannot be read, saving reports the reason
+		return !description.IsEdited(text)
 	}
 	for n := 1; ; n++ {
 		path := filepath.Join(exportFolder, name+"."+format)
 		if n > 1 {
 			path = filepath.Join(exportFolder, name+"-"+strconv.Itoa(n)+"."+format)
 		}
-		if isFree(path, content) && isFree(path+".txt", []byte(text)) {
+		if isFree(path) {
 			return path
 		}
 	}

@@ -34,7 +34,7 @@ func TestExport(t *testing.T) {
 	for _, c := range []struct{ to, format, want string }{
 		{"../é", "svg", "Wrote " + name + ".svg and " + name + "-2.svg"},
 		{"../é", "svg", "Wrote " + name + ".svg and " + name + "-2.svg"}, // the same figures need no more files
-		{"../é", "exe", "must be pdf, svg, png or eps"},
+		{"../é", "exe", "must be png, pdf, svg or eps"},
 		{"none", "svg", "give no figure"},
 	} {
 		request := fmt.Sprintf(`{"values": ["0.25", %q], "resting": true, "export": %q}`, c.to, c.format)
@@ -44,7 +44,7 @@ func TestExport(t *testing.T) {
 	}
 	Check(os.WriteFile(name+".svg.txt", []byte("edited"), 0o600))
 	got := answerStep(t.Context(), []byte(`{"values": ["0.25", "../é"], "resting": true, "export": "svg"}`))
-	if text := string(Must(os.ReadFile(name + ".svg.txt"))); text != "edited" || !strings.Contains(got, name+"-3.svg") {
+	if text := string(Must(os.ReadFile(name + ".svg.txt"))); text != "edited" || !strings.Contains(got, name+".svg") {
 		t.Errorf("after an edit of its text, the export says %q and leaves %q", got, text)
 	}
 	svg := string(Must(os.ReadFile(filepath.FromSlash(name + "-2.svg"))))

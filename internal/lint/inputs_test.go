@@ -25,7 +25,7 @@ var readNoInputs = []string{
 	"internal/input/infile", "internal/outfile", // they implement the rule
 	// These find out whether Fence wrote a file, and whether a sheet is filled in.
 	"fencekit/logfile readEnds", "cmd/fence/internal/cli IsMetaFile",
-	"cmd/fence/internal/cli isPage", "cmd/fence/internal/teachcmd textOfFile",
+	"cmd/fence/internal/cli isPage", "cmd/fence/internal/teachcmd textOfFile", "internal/description ReadFile",
 	"cmd/fence/internal/logcmd/step.go",                           // the terminal
 	"internal/notebook/sweepcache Load", "fencekit/txn/atomicity", // Fence's own cache and stores
 	"cmd/shell/internal/memlimit", // the kernel's files

@@ -43,6 +43,9 @@ func (t *Tracker) CreateFolder(name string) (*Folder, error) {
 	return &Folder{name: name, path: path, temp: temp, tracker: t}, nil
 }
 
+// Name returns the name of the folder, as it was given.
+func (d *Folder) Name() string { return d.name }
+
 // findExistingFolder returns path if it is a folder, and otherwise its nearest existing parent. With an error it
 // returns the path of the file in the way, if there is one.
 func findExistingFolder(path string) (string, error) {

@@ -61,10 +61,9 @@ func (r *Report) Save(ctx context.Context, folder *outfile.Folder) error {
 	if err != nil {
 		return err
 	}
-	for i, name := range names {
-		if err := folder.WriteFile(name, contents[i]); err != nil {
-			return err
-		}
+	r.Remarks, err = writeFiles(folder, names, contents)
+	if err != nil {
+		return err
 	}
 	if err := ctx.Err(); err != nil {
 		return err

@@ -37,6 +37,7 @@ type Report struct {
 	Page, Brief *document.Document // the whole report, and its summary
 	Screen      *document.Brief    // the comparison of postures, for a terminal
 	Claims      []claims.Result    // nil unless the parameters are the published ones
+	Remarks     []string           // of Save: where edited descriptions of figures have moved
 
 	opt     Options
 	asked   fencekit.Experiment // it knows which parameters the user has given

@@ -73,6 +73,9 @@ func (p *page) exportsAfterReload() {
 	p.load()
 	p.await(`show(1)`)
 	p.until(drawn + ` && slider(1).value === "0.8"`)
+	if format := ask[string](p, `area(1).querySelector("[data-format]").value`); format != "png" {
+		p.Errorf("Export starts at %q, want png", format)
+	}
 	p.do(`area(1).querySelector("[data-format]").value = "svg", press(1, "export")`)
 	p.says(second, "Wrote figures/")
 	p.photograph("sliders-exported")

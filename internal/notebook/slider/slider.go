@@ -21,7 +21,6 @@ type Screenshot struct {
 // A Printable is a figure whose size is final.
 type Printable interface {
 	Bytes(format string) ([]byte, error)
-	TextFor(format string) string
 	SaveForPaper(path string) error
 }
 

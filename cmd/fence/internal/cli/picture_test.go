@@ -47,7 +47,7 @@ func TestPicturesAreWritten(t *testing.T) {
 			if err := CheckPicture(format, first["x."+format]); err != nil || out != "" || len(first) != 2 {
 				t.Errorf("%s, %s: %v; on standard output %q; files %v", args, format, err, out, FileNames(t))
 			}
-			text, _, _ := strings.Cut(first["x."+format+".txt"], "\n\\caption{")
+			text, _, _ := strings.Cut(first["x."+format+".txt"], "\nChecksum: ")
 			if made := "Made by: fence " + args + " -o x." + format + "\n"; !strings.HasSuffix(text, "\n\n"+made) ||
 				strings.Count(text, "\n\n") < 2 || !strings.Contains(text, trace.Program) {
 				t.Errorf("%s: the text beside it: got\n%s", args, text)
@@ -65,6 +65,30 @@ func TestPicturesAreWritten(t *testing.T) {
 				t.Errorf("%s -f %s: %v; files %v", args, format, err, FileNames(t))
 			}
 			t.Chdir(t.TempDir())
+		}
+	}
+}
+
+func TestAnEditedDescriptionSurvives(t *testing.T) {
+	testenv.Slow(t)
+	for text, command := range map[string]string{
+		"x.svg":   "compare --trials 3 -o x.svg",
+		"x-2.svg": "lanes --clients 40 --horizon 3m -o x.svg",
+	} {
+		t.Chdir(t.TempDir())
+		MustRun(t, Words(command)...)
+		edited := ReadFile(t, text+".txt") + "My sentence.\n"
+		WriteFile(t, text+".txt", edited)
+		before := Files(t)
+		MustRun(t, Words(command)...)
+		if !maps.Equal(Files(t), before) {
+			t.Errorf("%s: the same command changes the files to %v", command, FileNames(t))
+		}
+		r := Fence(Words(command + " --title Other")...)
+		after := Files(t)
+		isMoved := after[text+".old.txt"] == edited && strings.Contains(r.Errors, text+".old.txt")
+		if !isMoved || len(after) != len(before)+1 || !strings.HasPrefix(after[text+".txt"], "Other") {
+			t.Errorf("%s: another picture gives %+v and the files %v", command, r, FileNames(t))
 		}
 	}
 }
