@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/internal/arith"
 	"fence/internal/sliceutil"
 )
 
@@ -37,15 +38,25 @@ func (k kind) String() string {
 	return [...]string{"", "Slider", "DurationSlider", "Selector", "CheckBox"}[k]
 }
 
-// Slider returns a control for a number from lo to hi in increments of step. Its initial value is value.
+// Slider returns a control for a number from lo to hi in increments of step. Its initial value is value, which must be
+// one of these steps.
 func Slider(name string, lo, hi, step, value float64) Control {
 	return Control{name: name, kind: number, lo: lo, hi: hi, step: step, initial: plain(value)}
 }
 
-// DurationSlider returns a control for a duration from lo to hi in increments of step. Its initial value is value.
+// DurationSlider returns a control for a duration from lo to hi in increments of step. Its initial value is value,
+// which must be one of these steps.
 func DurationSlider(name string, lo, hi, step, value time.Duration) Control {
-	return Control{name: name, kind: duration, lo: lo.Seconds(), hi: hi.Seconds(), step: step.Seconds(), initial: plain(value.Seconds())}
+	c := Slider(name, seconds(lo), seconds(hi), seconds(step), seconds(value))
+	c.kind = duration
+	return c
 }
+
+// seconds is like [time.Duration.Seconds], but rounds only once, so that 1.14 s does not become 1.1400000000000001.
+func seconds(d time.Duration) float64 { return float64(d) / float64(time.Second) }
+
+// fromSeconds is the inverse of seconds.
+func fromSeconds(x float64) time.Duration { return time.Duration(math.Round(x * float64(time.Second))) }
 
 // Selector returns a drop-down list of the options. The first option is selected initially.
 func Selector(name string, options ...string) Control {
@@ -75,6 +86,8 @@ func (c Control) check() error {
 		return fmt.Errorf("nb: interact: %s: has no options", c.name)
 	case c.kind == choice || c.kind == flag:
 		return nil
+	case math.IsInf(c.lo, 0) || math.IsInf(c.hi, 0):
+		return fmt.Errorf("nb: interact: %s: from %s to %s: both ends must be finite", c.name, plain(c.lo), plain(c.hi))
 	case !(c.lo < c.hi):
 		return fmt.Errorf("nb: interact: %s: from %s to %s: the minimum must be less than the maximum",
 			c.name, plain(c.lo), plain(c.hi))
@@ -82,7 +95,34 @@ func (c Control) check() error {
 		return fmt.Errorf("nb: interact: %s: step = %s: must be above 0 and at most %.12g", c.name, plain(c.step),
 			c.hi-c.lo)
 	}
-	return c.accepts(c.initial)
+	if err := c.accepts(c.initial); err != nil {
+		return err
+	}
+	return c.checkInitialStep()
+}
+
+// checkInitialStep refuses a slider that starts between two steps. A browser would move it to the nearer one, which is
+// not the value of the first drawing.
+func (c Control) checkInitialStep() error {
+	x, _ := strconv.ParseFloat(c.initial, 64) // accepts has seen it
+	if arith.IsStep(x, c.lo, c.step) {
+		return nil
+	}
+	below := c.lo + float64(c.step*math.Floor((x-c.lo)/c.step))
+	steps := c.format(below)
+	if above := below + c.step; above <= c.hi+c.step/1e6 {
+		steps += " or " + c.format(above)
+	}
+	return fmt.Errorf("nb: interact: %s = %s: the initial value is not a step of the slider; "+
+		"start at %s, or change the step of %s", c.name, c.format(x), steps, c.format(c.step))
+}
+
+// format writes a value of a slider for a message.
+func (c Control) format(x float64) string {
+	if c.kind == duration {
+		return fromSeconds(x).String()
+	}
+	return fmt.Sprintf("%.12g", x)
 }
 
 // accepts returns why a value that came from a page, or with which the control begins, is none of the control's.
@@ -145,7 +185,7 @@ func (v Values) Int(name string) int {
 // Duration returns the value of a DurationSlider.
 func (v Values) Duration(name string) time.Duration {
 	x, _ := strconv.ParseFloat(v.find(name, duration), 64)
-	return time.Duration(math.Round(x*1e6)) * time.Microsecond
+	return fromSeconds(x)
 }
 
 // Text returns the selected option of a Selector.

@@ -19,7 +19,7 @@
     const shown = c.parentNode.querySelector("output");
     if (shown) shown.textContent = c.dataset.fence === "duration" ? told(Number(c.value)) : c.value;
   });
-  const told = (s) => (s !== 0 && Math.abs(s) < 1 ? Number((s * 1000).toPrecision(6)) + " ms" : Number(s.toPrecision(6)) + " s");
+  const told = (s) => (s !== 0 && Math.abs(s) < 1 ? Number((s * 1000).toPrecision(12)) + " ms" : Number(s.toPrecision(12)) + " s");
   let rest = 0, wait = 0, dirty = false, over = false, missed = 0;
   const moved = () => {
     write();

@@ -1,6 +1,7 @@
 package nb
 
 import (
+	"math"
 	"strings"
 	"testing"
 	"time"
@@ -16,6 +17,10 @@ func TestControlsThatAreNotValid(t *testing.T) {
 		"step = 5: must be above 0":     Slider("x", 0, 1, 5, 0),
 		"x = 3: must lie within [0, 1]": Slider("x", 0, 1, 0.5, 3),
 		"x = 2: must lie within [0, 1]": DurationSlider("x", 0, time.Second, time.Millisecond, 2*time.Second),
+		"start at 0s or 500ms,":         DurationSlider("x", 0, 2*time.Second, time.Second/2, time.Second/4),
+		"start at 1 or 3,":              Slider("x", 1, 9, 2, 2),
+		"start at 0.9,":                 Slider("x", 0, 1, 0.3, 1),
+		"both ends must be finite":      Slider("x", 0, math.Inf(1), 1, 200),
 	} {
 		if err := c.check(); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %q in it", err, want)
@@ -44,11 +49,22 @@ func TestValuesAreThoseOfTheirControls(t *testing.T) {
 	}
 }
 
-func TestDurationsComeBackToTheMicrosecond(t *testing.T) {
-	for d := time.Duration(0); d < 20*time.Second; d += 12_347 * time.Microsecond {
+func TestDurationsComeBackToTheNanosecond(t *testing.T) {
+	for d := time.Duration(0); d < 20*time.Second; d += 12_347_001 * time.Nanosecond {
 		v := Values{[]Control{DurationSlider("d", 0, time.Minute, time.Millisecond, 0)}, []string{plain(d.Seconds())}}
 		if got := v.Duration("d"); got != d {
 			t.Fatalf("%v came back as %v", d, got)
+		}
+	}
+}
+
+func TestRoundingErrorsDoNotMakeAStepInvalid(t *testing.T) {
+	for _, c := range []Control{
+		Slider("x", -1, 50, 0.1, 2), Slider("x", 0, 1, 1.0/3, 2.0/3), Slider("x", 0, 1, 1e-9, 0.7),
+		DurationSlider("x", 0, 24*time.Hour, time.Millisecond, 23*time.Hour+7*time.Millisecond),
+	} {
+		if err := c.check(); err != nil {
+			t.Error(err)
 		}
 	}
 }

@@ -124,7 +124,7 @@ const textOf = (c) => (c instanceof HTMLInputElement && c.type === "checkbox" ? 
 const writeValue = (c) => {
   const shown = c.parentElement?.querySelector("output"), x = Number(c.value);
   if (!shown) return;
-  const rounded = (/** @type {number} */ y) => Number(y.toPrecision(6));
+  const rounded = (/** @type {number} */ y) => Number(y.toPrecision(12));
   if (c.dataset.fence !== "duration") shown.textContent = c.value;
   else shown.textContent = x !== 0 && Math.abs(x) < 1 ? rounded(x * 1000) + " ms" : rounded(x) + " s";
 };

@@ -11,6 +11,7 @@ import (
 
 	"fence/fencekit/nb"
 	"fence/fencekit/sweepspec"
+	"fence/internal/arith"
 	"fence/internal/input/duration"
 	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
@@ -86,7 +87,7 @@ func (in input) control(own string) (nb.Control, error) {
 	part, hasSuffix := strings.CutSuffix(part, in.suffix)
 	start := in.number(part)
 	// A browser would move the slider to the nearest step, and so disagree with the picture.
-	isStep := math.Abs(math.Remainder(start-in.lo, in.step)) < 1e-6*in.step
+	isStep := arith.IsStep(start, in.lo, in.step)
 	if !hasPrefix || !hasSuffix || !isStep || start < in.lo || start > in.hi {
 		return nb.Control{}, fmt.Errorf("picker: %s = %q: the run's own value (%s) is not a step of this range; "+
 			"change the range, or add a starting value such as %q",
