@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/janpfeifer/gonb/gonbui"
+
+	"fence/internal/notebook/cellserver"
 )
 
 // every is the shortest time between two updates of a progress.
@@ -15,11 +17,21 @@ const every = 100 * time.Millisecond
 // progressDelay is how long work must last before it gets a progress bar.
 const progressDelay = time.Second
 
+// expiringBar wraps a bar, and turns it into a note unless the next update comes within ten seconds. A page that was
+// reloaded gets no further outputs of the running cell, so the program cannot remove the bar there.
+const expiringBar = `<style>
+@keyframes fence-hide { to { visibility: hidden } }
+@keyframes fence-show { to { visibility: visible } }
+.fence-progress { position: relative; animation: fence-hide 0s 10s forwards }
+.fence-progress::after { content: "No more progress reaches this page. Run the cell again to see its result.";
+position: absolute; left: 0; visibility: hidden; animation: fence-show 0s 10s forwards }
+</style><div class="fence-progress">%s</div>`
+
 // Progress returns a function that displays a progress bar with the given label. Assign it to the Progress field of an
 // experiment. The function may be called from any goroutine.
 //
 // The bar appears one second after the first call, and is removed when done reaches total. So quick work shows no bar,
-// and interrupted work keeps it.
+// and interrupted work keeps it. In a page that was reloaded meanwhile, it turns into a note.
 //
 // The bar is updated in place at most ten times a second. A pending update is displayed at the latest by the next call
 // to Show or Say, or when Must or Check stops the cell. Nothing is displayed outside a notebook, or inside the draw
@@ -71,6 +83,7 @@ type progress struct {
 	done, total int
 	pending     bool // told and not shown
 	stopped     bool // by an interrupt
+	isTicking   bool // a call of tick is scheduled
 }
 
 func (p *progress) tell(done, total int) {
@@ -83,12 +96,29 @@ func (p *progress) tell(done, total int) {
 	now := p.now()
 	if p.begun.IsZero() {
 		p.begun = now
-		p.after(progressDelay, p.flush) // the next call may come much later
+	}
+	if !p.isTicking {
+		p.isTicking = true
+		p.after(progressDelay, p.tick)
 	}
 	p.done, p.total, p.pending = done, total, true
 	if now.Sub(p.last) >= every {
 		p.show(now)
 	}
+}
+
+// tick shows the bar every second while the work lasts, so that it does not expire during a long step.
+func (p *progress) tick() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.isTicking = !p.begun.IsZero() && !p.stopped && !cellserver.HasCellEnded()
+	if !p.isTicking {
+		return
+	}
+	if !drawing.Load() { // the bar would become part of the drawing
+		p.show(p.now())
+	}
+	p.after(progressDelay, p.tick)
 }
 
 func (p *progress) flush() {
@@ -121,6 +151,9 @@ func (p *progress) show(now time.Time) {
 		text += fmt.Sprintf(", %v left", left.Round(100*time.Millisecond))
 	}
 	page := fmt.Sprintf("<progress value=\"%d\" max=\"%d\"></progress> %s", p.done, p.total, html.EscapeString(text))
+	if !p.stopped {
+		page = fmt.Sprintf(expiringBar, page)
+	}
 	p.display(text, page)
 }
 

@@ -40,6 +40,32 @@ func TestProgressAppearsOnlyForSlowWork(t *testing.T) {
 	}
 }
 
+func TestProgressIsRenewedDuringALongStep(t *testing.T) {
+	f := &fake{}
+	at(t, f)
+	now := time.Unix(0, 0)
+	p := manualProgress(&now)
+	var timers []func()
+	p.after = func(_ time.Duration, call func()) *time.Timer {
+		timers = append(timers, call)
+		return nil
+	}
+	p.tell(0, 2)
+	const seconds = 30
+	for i := range seconds {
+		now = now.Add(time.Second)
+		timers[i]()
+	}
+	if len(f.shown) != seconds {
+		t.Errorf("%d updates in %d s, want one a second", len(f.shown), seconds)
+	}
+	p.tell(2, 2)
+	timers[seconds]()
+	if f.last() != "" || len(timers) != seconds+1 {
+		t.Errorf("after the work, the bar is %q, and there were %d timers", f.last(), len(timers))
+	}
+}
+
 func TestProgressIsToldTenTimesASecondAtMost(t *testing.T) {
 	f := &fake{}
 	at(t, f)

@@ -1,6 +1,7 @@
 package nb
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"strings"
@@ -54,6 +55,20 @@ func TestSteps(t *testing.T) {
 	} {
 		if got := answerStep(t.Context(), []byte(c.request)); !strings.Contains(got, c.want) || calls != c.calls {
 			t.Errorf("%s: got %q after %d calls, want %q after %d", c.request, got, calls, c.want, c.calls)
+		}
+	}
+}
+
+func TestAnInterruptedRedrawSaysHowFarItCame(t *testing.T) {
+	at(t, kernel{})
+	t.Cleanup(func() { tweaks = nil; stepContext.Store(nil) })
+	for want, err := range map[string]error{
+		"Stopped: interrupted":    context.Canceled,
+		"Stopped: 3 of 10 trials": fmt.Errorf("fencekit: 3 of 10 trials: %w", context.Canceled),
+	} {
+		tweaks = []*tweak{{draw: func(Values) []any { return []any{Must(0, err)} }}}
+		if got := answerStep(t.Context(), []byte(`{"values": []}`)); !strings.Contains(got, ">"+want+"<") {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }

@@ -19,6 +19,7 @@ func TestBrowserNotebooks(t *testing.T) {
 	t.Run("next cell waits for Done", s.nextWaitsForDone)
 	t.Run("next cell waits for an interrupt", s.nextWaitsForInterrupt)
 	t.Run("page is loaded anew", s.pageIsLoadedAnew)
+	t.Run("page is loaded anew in a sweep", s.progressEndsAfterReload)
 	t.Run("one slider after another", s.oneAfterAnother)
 	t.Run("page that does not answer", s.pageDoesNotAnswer)
 	t.Run("drawing fails", s.drawingFails)

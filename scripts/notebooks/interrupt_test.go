@@ -224,6 +224,27 @@ func (s *server) pageIsLoadedAnew(t *testing.T) {
 	p.stored()
 }
 
+// progressEndsAfterReload loads a page whose stored output is a bar. That page gets no updates, so the bar must expire.
+func (s *server) progressEndsAfterReload(t *testing.T) {
+	t.Parallel()
+	const (
+		bar  = `document.querySelector(".fence-progress")`
+		slow = "%%\nnote()\nnb.Progress(`steps`)(0, 1)\n<-nb.Context().Done()"
+	)
+	p := s.with(t, "progress", slow)
+	p.run(first)
+	p.until(bar)
+	p.do(`window.firstBar = ` + bar)
+	p.until(bar + ` !== firstBar`) // a long step renews it
+	p.stored()
+	p.load()
+	p.until(bar + ` && getComputedStyle(` + bar + `).visibility === "hidden"`)
+	p.until(`getComputedStyle(` + bar + `, "::after").visibility === "visible"`)
+	p.photograph("progress-expired")
+	p.interrupt()
+	p.ended(p.process())
+}
+
 // oneAfterAnother has two sliders, of which the second connects when the first is done.
 func (s *server) oneAfterAnother(t *testing.T) {
 	t.Parallel()

@@ -8,6 +8,9 @@ func Detach() {}
 // Detached reports false.
 func Detached() bool { return false }
 
+// HasCellEnded reports false.
+func HasCellEnded() bool { return false }
+
 // Offer says no.
 func Offer(Drawer) (name string, err error) { return "", errCannotStay }
 

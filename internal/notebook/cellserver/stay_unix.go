@@ -93,6 +93,9 @@ func Run(main func()) {
 	select {}
 }
 
+// HasCellEnded reports whether the program has outlived its cell.
+func HasCellEnded() bool { return released.Load() }
+
 // release ends the cell. GoNB waits for the stand-in, and for the end of standard output and error.
 func release() error {
 	nowhere, err := os.OpenFile(os.DevNull, os.O_WRONLY, 0)
