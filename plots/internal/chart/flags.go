@@ -85,6 +85,9 @@ func GapThumb(s canvas.Style) Thumb {
 // LimitRadius is the radius of the mark of an upper limit, in marker radii.
 const LimitRadius = 1.35
 
+// MostSideBySide is the number of marks at one point that [UpperLimits] draws in their own colours.
+const MostSideBySide = 3
+
 // UpperLimits draws an open arrowhead that points down at each upper limit, or an open Shape if the flag has one. Marks
 // that would hide one another keep their heights, and are set side by side around their position. More than
 // three alike would reach other positions, so one grey mark replaces them.
@@ -94,7 +97,7 @@ func UpperLimits(p *canvas.Renderer, flags []Flag) Painter {
 		radius := LimitRadius * p.Mark
 		eachPile(c, pl, flags, radius, false, func(centre vg.Point, pile []Flag) {
 			differs := func(f Flag) bool { return f.Shape != pile[0].Shape }
-			if len(pile) > 3 && !slices.ContainsFunc(pile, differs) {
+			if len(pile) > MostSideBySide && !slices.ContainsFunc(pile, differs) {
 				all := pile[0]
 				all.Color = p.Muted
 				for _, f := range pile {
