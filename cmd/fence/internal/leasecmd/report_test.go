@@ -306,6 +306,7 @@ func TestTheLibraryWritesTheSameReport(t *testing.T) {
 			compared++
 			there = got == want
 		} else if strings.HasSuffix(name, ".txt") { // what a figure shows stands before the command that made it
+			want, _, _ = strings.Cut(want, "\nChecksum: ") // it covers the command too
 			there = strings.HasPrefix(got, want[:strings.LastIndex(strings.TrimSpace(want), "\n\n")])
 		}
 		if ofCommand && !there {
