@@ -251,6 +251,52 @@ func TestReleasedFilesOpenWhole(t *testing.T) {
 	}
 }
 
+// TestReleasedRunsKeepTheirDefaults repeats runs of 0.11.0 whose command lines would now give another run, or be
+// refused. Its incident.log is only read, because a fault that cannot recur now counts from the start of the run.
+func TestReleasedRunsKeepTheirDefaults(t *testing.T) {
+	t.Chdir("testdata/released/0.11.0")
+	const scripted = "run locks/etcd -n 2 --set pause=file(storms.csv) --script each-hold.script"
+	for args, log := range map[string]string{
+		"lanes --schedule storms.json": "storms.log",      // pauses that were drawn independently
+		"run each-hold.log":            "each-hold.log",   // a recorded pause in every hold
+		"run warm.log":                 "warm.log",        // a warm-up, and recorded pauses at a given rate
+		"run short-lead.log":           "short-lead.log",  // no warm-up, and the default outage
+		"run look.log":                 "look.log",        // a poll period that does not follow renew
+		"run uncorrected.log":          "uncorrected.log", // timings that Patroni would correct
+
+		scripted + " --set pause-at=uniform(0.0,1.0)": "each-hold.log", // the changelog's step for a script
+	} {
+		r := Fence(Words(args + " --quiet -f log")...)
+		_, got, _ := strings.Cut(r.Out, "\n") // the first line has the command
+		_, want, _ := strings.Cut(ReadFile(t, log), "\n")
+		if got != want {
+			t.Errorf("fence %s: got\n%s%s\nwant\n%s", args, got, r.Errors, want)
+		}
+	}
+}
+
+// The parameter files of 0.11.0 state the rate that they took from a recording. --print-params now leaves that out, so
+// this test compares the parameters themselves.
+func TestReleasedParametersKeepTheirRecordings(t *testing.T) {
+	t.Chdir("testdata/released/0.11.0")
+	var want map[string]any
+	if err := json.Unmarshal([]byte(ReadFile(t, "recorded.json")), &want); err != nil {
+		t.Fatal(err)
+	}
+	want["failover-loses"] = []any{1.0, 2.0} // a schedule's notation for "1-2"
+	for _, name := range []string{"recorded.yaml", "recorded.json"} {
+		var schedule struct{ Params map[string]any }
+		if err := json.Unmarshal([]byte(MustRun(t, "schedule", "--params", name, "-f", "json")), &schedule); err != nil {
+			t.Fatal(err)
+		}
+		for key, value := range want {
+			if got := schedule.Params[key]; !reflect.DeepEqual(got, value) {
+				t.Errorf("%s: %s is %v, want %v", name, key, got, value)
+			}
+		}
+	}
+}
+
 // TestReleasedLogsOpenWhole includes a log of each family, and one that was converted from an application's CSV file,
 // with the events that were assumed on that day.
 func TestReleasedLogsOpenWhole(t *testing.T) {
@@ -259,7 +305,9 @@ func TestReleasedLogsOpenWhole(t *testing.T) {
 		"application.ndjson", "election.log", "election.ndjson",
 		"0.4.0/finish.log", "0.4.0/rare.log", "0.4.0/leader.log", "0.4.0/unread.log", "0.5.0/system.log",
 		"0.6.0/leader.log", "0.6.0/bully.log", "0.6.0/raft.log", "0.6.0/downtime.log",
-		"0.7.0/head-start.log", "0.7.0/release.log", "0.8.0/rmw.log", "0.9.0/warm.log", "0.10.0/long.log"}
+		"0.7.0/head-start.log", "0.7.0/release.log", "0.8.0/rmw.log", "0.9.0/warm.log", "0.10.0/long.log",
+		"0.11.0/storms.log", "0.11.0/each-hold.log", "0.11.0/warm.log", "0.11.0/short-lead.log", "0.11.0/look.log",
+		"0.11.0/uncorrected.log", "0.11.0/incident.log"}
 	for _, file := range frame.Must(os.ReadDir("families")) {
 		names = append(names, "families/"+file.Name())
 	}
