@@ -68,6 +68,27 @@ func TestReleasedDrillLogKeepsItsVerdict(t *testing.T) {
 	}
 }
 
+// Each fault has events of its own. The holder in these logs has tokens, and checks its lock before each write.
+func TestReleasedLogsOfEachFaultOpenWhole(t *testing.T) {
+	for fault, want := range map[string]audit.Outcome{
+		"reset": audit.OK, "crash": audit.OK, "restart": audit.OK,
+		"late-grant": audit.Violated, "freeze": audit.Violated,
+	} {
+		path := kept + "0.11.0/" + fault + "-1.ndjson"
+		log := frame.Must(logfile.Read(path))
+		var again strings.Builder
+		if err := trace.WriteNDJSON(&again, log); err != nil {
+			t.Fatal(err)
+		}
+		if again.String() != string(frame.Must(os.ReadFile(path))) {
+			t.Errorf("%s, read and written: got\n%s", path, &again)
+		}
+		if got := frame.Must(audit.Of(log)).Verdicts[0]; got.Outcome != want {
+			t.Errorf("%s: got %v, want mutual exclusion to be %v", path, got, want)
+		}
+	}
+}
+
 // TestReleasedExitCodesStay holds the numbers that scripts test. The other tests use the constants.
 func TestReleasedExitCodesStay(t *testing.T) {
 	got := [...]int{exitFine, exitFinding, exitBadInput, exitUntested, exitInterrupted}
