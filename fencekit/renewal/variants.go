@@ -30,6 +30,14 @@ type variant struct {
 // option returns the client option that rules the variant out.
 func (v variant) option() string { return "no-" + strings.TrimPrefix(v.name, "on-") }
 
+// ClientOptions returns the value that ClientOption may have, if any, and then the options of [Lease.RuleOut].
+func (l *Lease) ClientOptions() (options []string) {
+	if own := l.behavior().Option; own != "" {
+		options = append(options, own)
+	}
+	return append(options, sliceutil.Map(l.rules().variants, variant.option)...)
+}
+
 // RuleOut declares that the system is not one of its known variants, so that proposals and risks leave that variant
 // out. The options are "no-release-on-cancel" and "no-old-client-go" for client-go, "no-old-patroni" and
 // "no-zookeeper" for Patroni, and "no-consumer-protocol" for Kafka.

@@ -81,6 +81,8 @@ func (in *Input) unknownName(name string) error {
 	case in.cmd.Name() == "history" && strings.ContainsAny(name, "(["):
 		return cli.WithHint(fmt.Errorf("%q is not a file; to check it as a history, pass it on standard input", name),
 			[]string{"  echo " + shell.Quoted(name) + " | fence history -"})
+	case in.cmd.Name() == "history" && strings.Contains(name, "="):
+		return withNotation(fmt.Errorf("%q is neither a file nor a history", name))
 	case in.readsLogs:
 		return fmt.Errorf("%s: there is no such file or folder%s", name, hint)
 	case others != "":
