@@ -348,6 +348,8 @@ func TestReleasedLessonsAndPatternsOpenWhole(t *testing.T) {
 		{audit, cli.ExitFound, []string{"both held jobs for 5 s", "lock service unreachable", "10:02:00",
 			"our scheduler never logs its renewals"}},
 		{"audit scheduler-a.log --patterns patterns/starter.yaml", cli.ExitUnknown, []string{"scheduler-a"}},
+		{"audit scheduler-a.log scheduler-b.log --patterns patterns/undecided.yaml", cli.ExitUnknown,
+			[]string{"became leader of jobs"}},
 		{"audit election.log", cli.ExitFound, []string{"both held kube-system/kube-scheduler for 17.5 s",
 			"holder silent"}},
 		{"audit 0.7.0/release.log", cli.ExitFound, []string{"both held ops/jobs for 77 s", "ReleaseOnCancel"}},

@@ -15,6 +15,8 @@ leads:
   - successfully renewed lease {lock}
 loses:
   - failed to renew lease {lock} # a pause and an outage give the same reason here
+retries:
+  - attempting to recover leader lease {lock} # with Recovery
 releases:
   - Requested to terminate, exiting
   - Wait completed, proceeding to shutdown the manager
@@ -23,6 +25,7 @@ exits:
   - leader election lost
 stops:
   - stopped leading
+  - stopped attempting to recover leader lease {lock}
   - has stopped leading {lock} # Knative has a lease for each bucket, and keeps the others
   - error received after stop sequence was engaged*leader election lost # a standby that shuts down logs it too
 fails:
@@ -35,6 +38,9 @@ fails:
   - is held by {leader} and has not yet expired
   - Lease is held by and has not yet expired
   - Lease is held by and has not yet expired *holder={leader}
+  - Lease lock was deleted # only Recovery logs these three
+  - Lease lock changed holder
+  - Lease lock changed holder *holder={leader}
 unreachable:
   - Get * context deadline exceeded
   - Put * context deadline exceeded
@@ -56,12 +62,18 @@ unreachable:
 answered:
   - the object has been modified
   - has not yet expired
+  - lock was deleted
+  - lock changed holder
   - is forbidden
   - Unauthorized
 other: # settings; after a loss, they show that a new process has started
   - leader-elect-lease-duration={lease}
   - The leader election gives * retries # library-go; some operators log it again once they lead
 
+reasons:
+  lock taken away:
+    - line: Lease lock was deleted
+      means: The Lease object was deleted.
 hints:
   lock service unreachable:
     - line: 'Failed to update l*etcdserver: request timed out'
@@ -98,4 +110,5 @@ remedies:
     - >-
       A longer --leader-elect-renew-deadline survives longer outages. It must be shorter than the lease, and a longer
       lease slows every takeover.
+  lock taken away: Search the audit log of the API server for the request that deleted or changed the Lease.
   client throttled: Give the leader election a client of its own, or raise QPS and Burst in the client's rest.Config.

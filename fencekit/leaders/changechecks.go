@@ -41,10 +41,7 @@ func (s *Story) checkChange(c *Change) *doubt {
 		}
 		return s.checkRenewals(c)
 	}
-	if d := s.checkMissingExit(c); d != nil {
-		return d
-	}
-	if d := s.checkStrayExit(c); d != nil {
+	if d := s.checkExit(c); d != nil {
 		return d
 	}
 	if d := s.doubled[hostLock{a.Lock, a.Host}]; d != nil && a.Ending == Unlogged {

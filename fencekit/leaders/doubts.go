@@ -8,22 +8,26 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
+	"fence/internal/display"
 	"fence/internal/sliceutil"
+	"fence/internal/textutil"
 )
 
-// A Doubt is a failed check of the logs against each other that could change the verdict. There are four checks:
+// A Doubt is a failed check of the logs that could change the verdict. There are five checks:
 //
+//   - patterns: no line matches a pattern under the key undecided.
 //   - identity: the lease lines of one stream come from one process at a time.
 //   - clocks: no host's time steps back, and what one host says about another fits the other's times.
 //   - coverage: every leader that a line names, and every rival of a host that lost its lease, has a log of that time.
 //   - locks: a second host mentions each lock, and the hosts belong to one cluster.
 type Doubt struct {
-	Check  string `json:"check"`  // identity, clocks, coverage or locks
+	Check  string `json:"check"`  // patterns, identity, clocks, coverage or locks
 	Reason string `json:"reason"` // what the lines show, as a clause without a full stop
 	Remedy string `json:"remedy"` // how to resolve it, in whole sentences
 }
 
 const (
+	checkPatterns = "patterns"
 	checkIdentity = "identity"
 	checkClocks   = "clocks"
 	checkCoverage = "coverage"
@@ -69,6 +73,7 @@ func (s *Story) check() {
 	for _, d := range s.about.Doubts {
 		s.addDoubt(d)
 	}
+	s.checkUndecided()
 	for _, l := range s.locks {
 		s.checkMentions(l)
 		s.checkRivalsHeard(l)
@@ -77,6 +82,29 @@ func (s *Story) check() {
 		s.checkLosses(l)
 		s.checkRivals(l)
 	}
+}
+
+// checkUndecided doubts a log with lines whose meaning the pattern file leaves open. Any of them may begin or end a
+// term.
+func (s *Story) checkUndecided() {
+	lines := sliceutil.Where(s.log.Events, func(e trace.Event) bool { return roleOf(e) == undecided })
+	if lines == nil {
+		return
+	}
+	first := lines[0]
+	reason := fmt.Sprintf("the pattern file does not decide what %q (%s) shows", display.Cut(first.First("said"), 80),
+		first.Place())
+	places := sliceutil.Distinct(sliceutil.Map(lines, trace.Event.Place)) // a line is repeated for each of its locks
+	if len(places) > 1 {
+		reason += ", nor " + textutil.Count(len(places)-1, "other line")
+	}
+	s.addDoubt(doubt{Doubt: Doubt{checkPatterns, reason,
+		"Move each pattern under undecided to the key that fits, or delete it if its lines are not about this lease."}})
+}
+
+// hasUndecided reports whether the pattern file leaves the meaning of some lines open.
+func (s *Story) hasUndecided() bool {
+	return slices.ContainsFunc(s.failed, func(d *doubt) bool { return d.Check == checkPatterns })
 }
 
 // weigh makes a change unsure if a failed check could turn its gap into an overlap or the reverse, or if the change
@@ -204,7 +232,8 @@ func (s *Story) judge() {
 	for _, d := range s.failed {
 		subject := cmp.Or(d.subject, d.Reason)
 		// The other checks assume sound terms, so they say little once those are in doubt.
-		if listed[subject] || s.failed[0].Scrambled && !d.Scrambled {
+		isMoot := s.failed[0].Scrambled && !d.Scrambled && d.Check != checkPatterns
+		if listed[subject] || isMoot {
 			continue
 		}
 		listed[subject] = true
@@ -212,6 +241,8 @@ func (s *Story) judge() {
 		case d.matters() && !isProven && len(s.Doubts) < mostDoubts:
 			s.wantsHosts[d.Doubt] = d.wantsHosts
 			s.Doubts = append(s.Doubts, d.Doubt)
+		case d.Check == checkPatterns:
+			s.notef("%s", d.Reason)
 		case (!d.matters() || isProven) && noted < mostNotes:
 			s.notef("%s; this does not change the verdict", d.Reason)
 			noted++
@@ -230,7 +261,7 @@ func (d *doubt) matters() bool { return d.decides || d.Scrambled || d.Hosts == n
 
 // rank orders failed checks, the gravest first.
 func (d *doubt) rank() int {
-	checks := []string{checkIdentity, checkClocks, checkCoverage, checkLocks}
+	checks := []string{checkPatterns, checkIdentity, checkClocks, checkCoverage, checkLocks}
 	var gravity int
 	switch {
 	case d.Scrambled:

@@ -30,6 +30,7 @@ func (s *hostLockState) prolong(e trace.Event) {
 	case shows == other && s.releasesLate: // a new process logs its settings
 		s.restarted = true
 	case shows != exits || t.Ending != Lost || s.restarted:
+	case t.retry != 0: // the process was meant to outlive its term; see [Story.checkRetry]
 	case since <= lastWords:
 		s.extendTo(e)
 	case !s.releasesLate || s.stoppedAt < e.At-settling || s.lastAsk.Seq > t.Last:
@@ -94,6 +95,53 @@ func (q inquiry) explainLateExit() {
 	q.Remedy = slices.Insert(q.Remedy, 0, "With ReleaseOnCancel, a leader works until its release times out. "+
 		"Turn it off, or make the lease longer than two renew deadlines plus the retry period. "+
 		"OpenShift's library-go always sets it.")
+}
+
+// checkRetry doubts a gap if the first host was still trying to get its lease back at the takeover. Its process ran on,
+// and no log shows whether all of its work had stopped.
+func (s *Story) checkRetry(c *Change) *doubt {
+	a := c.From
+	if a.Host == c.To.Host || s.endOfRetries(a) <= c.At {
+		return nil
+	}
+	retry := s.log.Events[a.retry]
+	d := Doubt{Check: checkCoverage}
+	d.Reason = fmt.Sprintf("%s kept running after its loss to get the lease back (%s), and had not stopped when %s "+
+		"took over at %s", a.Host, retry.Place(), c.To.Host, s.When(c.At))
+	d.Remedy = "Check in the program that all its work stops at the loss."
+	if s.programOf(a).isClientGo() {
+		d.Remedy = "With client-go's Recovery, only the writes through WriteGate stop by themselves. Check in the " +
+			"program that OnStoppedLeading stops all other work."
+	}
+	return s.addDoubt(doubt{Lock: a.Lock, Doubt: d})
+}
+
+// endOfRetries returns when the process that tried to get a term's lease back had ended, or Never.
+func (s *Story) endOfRetries(t *Term) time.Duration {
+	end := Never
+	for _, e := range s.between(t, s.log.Events[t.retry].At, Never) {
+		switch shows := roleOf(e); {
+		case e.Seq <= t.retry:
+		case shows == exits:
+			end = min(end, e.At)
+		case isFailure(e) && end != Never: // a release that hangs delays the end of its work
+			end = e.At
+		case shows.decides():
+			return min(end, e.At)
+		}
+	}
+	return end
+}
+
+// checkExit doubts a gap if the first host may have worked on after its loss.
+func (s *Story) checkExit(c *Change) *doubt {
+	if c.From.retry != 0 {
+		return s.checkRetry(c)
+	}
+	if d := s.checkMissingExit(c); d != nil {
+		return d
+	}
+	return s.checkStrayExit(c)
 }
 
 // checkMissingExit doubts a gap if a leader of client-go may still have been waiting for its release at the takeover.

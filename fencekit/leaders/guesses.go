@@ -1,176 +1,206 @@
 package leaders
 
 import (
-	"cmp"
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
-	"time"
 
-	"fence/internal/input/envelope"
-	"fence/internal/sliceutil"
+	"fence/internal/lazyregexp"
 )
 
-// office matches the names of a host that leads.
-const office = `(?:leader|master|primary)\b`
+// A wrong guess can hide a loss or a second leader, and no list has all the ways of saying no. So a line gets a key
+// only if Fence knows all its words: a phrase of that key, fillers and names. Any other line is undecided.
 
-// guesses are the words by which a line is proposed for a key: the first that fits.
-var guesses = []struct {
+const (
+	office   = `(?:leader|master|primary)\b`
+	article  = `(?:a |the )?`
+	becomes  = `(?:bec[ao]m\w+|enter\w*|(?:transition|switch|chang)\w* (?:from \w+ )?to) `
+	stepDown = `step(?:ping|ped|s) down`
+)
+
+// A phrase is the words that state what a key means.
+type phrase struct {
 	role  role
-	words string
-}{
-	{demoted, `\b(became|becom\w+|enter\w*|transition\w*|switch\w*|chang\w+)\b.*` +
-		`\b(follower|standby|backup state)\b[^a-z]*($|at|in|for|state|mode)`},
-	{releases, `\bstep\w* down\b.*\b(shut|request|graceful)|\b(shut|request|graceful).*\bstep\w* down\b`},
-	{fails, `\blost (the )?(connection|contact|quorum)\b[^,;]*$`},
-	{loses, `\b(lost|losing|revoked|expired|no longer|demot|deposed|step\w* down|stopped leading)`},
-	{fails, `\b(fail(s|ed|ing|ure)?\b|error|unable|cannot|could not|timed? ?out)`},
-	{releases, `\b(releas|unlock|resign|relinquish)`},
-	{follows, `\b(following|not (a |the )?(` + office + `|acquired|obtained|elected|granted)|held by|already locked)|` +
-		`\b(as|am|is|now) (a |the )?(follower|standby)`},
-	{asks, `\b(attempt|trying|waiting|acquiring|campaign)`},
-	{leads, `\b(renew|refresh|extend|still)`},
-	{acquires, `\b(acquired|obtained|became|becom|elected|won|granted|gained|promot|got|now|locked|started leading)|` +
-		`\b(enter\w*|transition\w* to) (the )?` + office},
+	words *lazyregexp.Regexp
 }
 
-// news matches the words in which any host may report who leads, or that nobody does.
-const news = `\b(elected|new|current|changed|detected|discovered|found|no|lost) (a |the )?` + office +
-	`|\b` + office + `:? (is|was|has|changed?|elected|selected)\b` +
-	`|\b(is|was|has been) (now )?(elected )?(as )?(the )?(new )?` + office +
-	`|\b(connect\w*|contact|heartbeat|sync\w*|forward\w*) (to|from|with) (the )?` + office
+func newPhrase(r role, alternatives ...string) phrase {
+	return phrase{r, lazyregexp.New(`(?i)\b(?:` + strings.Join(alternatives, "|") + `)\b`)}
+}
 
-// firstPerson matches the words that make such a line one about its own host.
-const firstPerson = `\b(I|Im|we|me|myself|self|this (node|instance|server|host|member|pod|process))\b` +
-	`|\b` + office + ` (lock|lease|latch|role|status|key)\b|^(\S+: )?(became|becoming) `
+// keyPhrases are tried in this order.
+var keyPhrases = []phrase{
+	newPhrase(demoted, becomes+article+`(?:follower|standby|backup state)`),
+	newPhrase(releases, stepDown+`,? (?:for|on|as|due to) `+article+`(?:graceful )?(?:shutdown|request|requested)`,
+		`(?:shutting down|shutdown)[,:]? `+stepDown, `releas(?:ed|ing)`, `unlocked`, `resign(?:ed|ing)`,
+		`relinquish(?:ed|ing)`),
+	newPhrase(fails, `lost (?:the )?(?:connection|contact) (?:to|with)`,
+		`(?:failed to|unable to|could not|couldnt|cannot|cant) (?:reach|connect to|contact)`),
+	newPhrase(loses, `lost`, `losing`, `no longer(?: holds?| holding| ha(?:s|ve))?`,
+		`(?:lease|lock|leadership)(?: was| is| has| has been)? (?:revoked|expired)`, // "revoked lease" may be another's
+		`not `+article+office+` any ?more`, `demot(?:ed|ing)`, `deposed`, `abdicat(?:ed|ing)`, stepDown,
+		`stopped leading`),
+	newPhrase(follows, `following`, `not `+article+office, `not (?:acquired|obtained|elected|granted)`,
+		`held by another(?: \w+)?`, `already locked`, `(?:as|am|now) `+article+`(?:follower|standby)`),
+	newPhrase(asks, `(?:attempting|trying|waiting) (?:to (?:acquire|obtain|get|become|take)|for)`, `acquiring`,
+		`campaigning`),
+	newPhrase(leads, `renewed`, `refreshed`, `extended`, `still `+article+`(?:`+office+`|leading|hold(?:s|ing)?)`),
+	newPhrase(acquires, `(?:re-?)?acquired`, `obtained`, `elected`, `won`, `granted`, `gained`, `^locked`,
+		`(?:got|took) (?:the )?(?:lock|lease|leadership)`, `promoted (?:self )?to`, `(?:started|now) leading`,
+		`(?:promoting from standby, )?(?:`+becomes+`|now )`+article+`(?:new )?`+office),
+}
 
-// negation matches the end of a text that negates the verb after it.
-const negation = `\b(not|never|no|without|didnt|doesnt|wont|cant|couldnt|isnt|refus\w+ to|declin\w+ to) (\w+ ){0,2}$`
+var (
+	// filler matches a word that changes no phrase's meaning.
+	filler = lazyregexp.New(`(?i)^(a|an|the|this|its|our|my|i|im|we|me|myself|self|am|is|are|was|has|have|been|now|` +
+		`still|again|successfully|as|of|for|on|in|at|to|with|and|lock|lease|leader|leadership|election|` +
+		`master|primary|mutex|latch|key|role|state|mode|cluster|distributed|service|` +
+		`node|instance|server|host|member|pod|process|` +
+		`epoch|term|round|token|shard|partition|job|ttl|until|ms|seconds|shutting|down|shutdown|trace|debug|info)?$`)
+	beforeName = lazyregexp.New(`(?i)^(of|for|on)$`)
+	// identifier matches a number, an id or a path.
+	identifier = lazyregexp.New(`\d|\pL(/|_|\.|::|@)\pL`)
 
-// reasonClause matches the usual forms of a reason.
-var reasonClause = sync.OnceValue(func() *regexp.Regexp {
-	forms := []string{
-		`(?i:\b(because |due to |(reason|cause|err|error)[=:]).+)`,
-		`\w [^\s:]+: (\w+ .+|E[A-Z]{4,}$)`, // after a colon: a phrase, or the name of an errno
-		`\w \(\pL+ \pL[^()]*\)\.?$`,        // a phrase in brackets
-		`(?i:lost|losing) .* - \pL+ \pL.*`, // after a dash, unless that only ends a logger's prefix
+	clauseEnd   = lazyregexp.New(`(?i)[,;:.!] | - | \(| (because|due to|after) `)
+	conditional = lazyregexp.New(`(?i)\b(if|unless|whether|otherwise)\b`)
+
+	namesOffice = lazyregexp.New(`(?i)\b(lead|elect|master|primary)`)
+
+	// newsWords matches the words in which any host may report who leads, or that nobody does.
+	newsWords = lazyregexp.New(`(?i)\b(elected|new|current|changed|detected|discovered|found|no|lost) ` +
+		article + office +
+		`|\b` + office + `:? (is|was|has|changed?|elected|selected|lost)\b` +
+		`|\b(is|was|has been) (now |still |not |no longer )?(elected )?(as )?(the )?(new )?` + office)
+
+	// firstPerson matches the words that make such a line one about its own host.
+	firstPerson = lazyregexp.New(`(?i)\b(I|Im|we|me|myself|self)\b` +
+		`|\bthis (node|instance|server|host|member|pod|process)\b` +
+		`|\b` + office + ` (lock|lease|latch|role|status|key)\b|^(\S+: )?(became|becoming) `)
+
+	outcomeField = lazyregexp.New(`(?i)^(ok|success\w*|result|outcome|status|state|code|reason|cause)=`)
+	goodOutcome  = lazyregexp.New(`(?i)=(ok|true|yes|success\w*|succeeded|leader)$`)
+	switchField  = lazyregexp.New(`(?i)=(true|false|yes|no)$`)
+	falseField   = lazyregexp.New(`(?i)=(false|no)$`)
+	emptyField   = lazyregexp.New(`(?i)=(<nil>|nil|null|none|false)?$`)
+)
+
+// A guess is the key that a line's words suggest.
+type guess struct {
+	role     role
+	proposed role  // for an undecided line, the key of the first phrase in it, if any
+	isNews   bool  // it seems to name the leader, so any host may log it
+	fields   []int // the words outside the sentence that the pattern needs, to tell this line from others
+}
+
+// guessOf returns the guess for a line. Raw is the line with its quotes.
+func guessOf(p phrasing, raw string) guess {
+	text := p.sentence()
+	g := guess{role: undecided, isNews: newsWords.MatchString(text) && !firstPerson.MatchString(text)}
+	stated := statedRole(text, raw)
+	contrary := p.fieldsAgainst(stated)
+	if stated != undecided && !g.isNews && contrary == nil {
+		g.role = stated
+		return g
 	}
-	return regexp.MustCompile(strings.Join(forms, "|"))
-})
-
-// noReason matches an empty error, and Go's timeout messages, which appear whatever the cause.
-var noReason = sync.OnceValue(func() *regexp.Regexp {
-	const empty = `^\w+(= |[=:] ?(<nil>|(nil|null|None|false)\b))`
-	return regexp.MustCompile(empty + "|" + strings.Join(goTimeouts, "|"))
-})
-
-// goTimeouts are the errors with which Go programs report that a deadline has passed.
-var goTimeouts = []string{"context deadline exceeded", "timed out waiting for the condition"}
-
-// givesReason reports whether a program's message seems to say why something happened.
-func givesReason(message string) bool {
-	clause := reasonClause().FindString(message)
-	return clause != "" && !noReason().MatchString(clause)
-}
-
-// A guesser proposes keys for the lines of an unknown program.
-type guesser struct {
-	words             []*regexp.Regexp // of guesses
-	news, own, office *regexp.Regexp
-	negation          *regexp.Regexp
-}
-
-func newGuesser() guesser {
-	compile := func(words string) *regexp.Regexp { return regexp.MustCompile(`(?i)` + words) }
-	g := guesser{news: compile(news), own: compile(firstPerson), negation: compile(negation),
-		office: compile(`\b(lead|elect|master|primary)`)}
-	for _, guess := range guesses {
-		g.words = append(g.words, compile(guess.words))
+	if i := slices.IndexFunc(keyPhrases, func(x phrase) bool { return x.words.MatchString(text) }); i >= 0 {
+		if !negation.MatchString(keyPhrases[i].words.ReplaceAllString(text, "")) && contrary == nil {
+			g.proposed = keyPhrases[i].role
+		}
+	}
+	if stated != undecided {
+		g.fields = contrary
+	}
+	// The user must be able to decide leader=true and leader=false differently.
+	hasSubject := anySubject.MatchString(text)
+	for i, word := range p.words {
+		isOutside := i < p.start || i >= p.end
+		if isOutside && (switchField.MatchString(word) || outcomeField.MatchString(word)) {
+			g.fields = append(g.fields, i)
+		}
+		if isOutside && !hasSubject && anySubject.MatchString(word) {
+			g.fields = append(g.fields, i)
+			hasSubject = true
+		}
 	}
 	return g
 }
 
-// guess returns the key for a shape, and a note to append to its comment. A line that a follower may log too must
-// not begin or end a term.
-func (g guesser) guess(s *shape) (key role, note string) {
-	text := s.pattern
-	if strings.HasPrefix(text, "event=") {
-		text = asWords(strings.TrimPrefix(text, "event="))
+// statedRole returns the key that a sentence states beyond doubt, or undecided.
+func statedRole(sentence, raw string) role {
+	if !strongSubject.MatchString(sentence) || conditional.MatchString(sentence) {
+		return undecided
 	}
-	i := slices.IndexFunc(g.words, func(words *regexp.Regexp) bool { return words.MatchString(text) })
-	if i < 0 {
-		return other, ""
+	if whole := roleOfClause(sentence, raw); whole != undecided {
+		return whole
 	}
-	key = guesses[i].role
-	switch negated := g.negation.MatchString(text[:g.words[i].FindStringIndex(text)[0]]); {
-	case negated && key != fails && key != follows:
-		return other, "; is negated"
-	case key != acquires && key != leads && key != loses && key != releases, g.own.MatchString(text):
-		return key, ""
-	case g.office.MatchString(text) && s.isEchoed():
-		return other, "; several hosts log it at once, so it does not show that its own host leads"
-	case g.news.MatchString(text):
-		return other, "; seems to name the leader, so any host may log it"
+	// A loss often comes with its reason, in any words.
+	found := undecided
+	for _, clause := range clauseEnd.Split(sentence, -1) {
+		switch shows := roleOfClause(clause, raw); shows {
+		case undecided, fails:
+		case loses:
+			found = loses
+		case demoted, follows, releases:
+		default: // it also leads, or asks to
+			return undecided
+		}
 	}
-	return key, ""
+	return found
 }
 
-// mostSightings is how many lines of a shape are stored.
-const mostSightings = 100
-
-// A sighting is one line of a shape.
-type sighting struct {
-	at      time.Time
-	copy    string // is the same for a line that was shipped twice, or "" if times are too coarse to show that
-	message string
-	tail    string // the message from its subject on, if that has a name or a number
+// roleOfClause returns the key of the phrase that a text has, if all its other words are fillers or names.
+func roleOfClause(text, raw string) role {
+	if !anySubject.MatchString(text) {
+		return undecided
+	}
+	for _, x := range keyPhrases {
+		if x.words.MatchString(text) && isNeutral(x.words.ReplaceAllString(text, " "), raw) {
+			return x.role
+		}
+	}
+	return undecided
 }
 
-// see records a line of a shape. Text is its message, and tail the part of that from its subject on. Once a shape has
-// many lines, only those at the times of earlier ones are stored, since they may be from another host.
-func (s *shape) see(l envelope.Line, m message, text, tail string) (stored bool) {
-	c, _ := m.ownTime()
-	stamp := cmp.Or(c.Stamp, fieldTime(l.Time).Stamp)
-	if stamp.IsZero() || len(s.sightings) == mostSightings || len(text) > longestQuote {
+// isNeutral reports whether a text has only fillers and names. A name has digits or looks like a path, is in quotes in
+// the raw line, or follows a preposition.
+func isNeutral(text, raw string) bool {
+	if negation.MatchString(asWords(text)) {
 		return false
 	}
-	x := sighting{at: stamp.UTC()}
-	if len(s.sightings) >= mostSightings/4 && !slices.ContainsFunc(s.sightings, x.isNear) {
-		return false
+	previous := ""
+	for word := range strings.FieldsSeq(text) {
+		word = strings.Trim(word, ".,:;!()[]-")
+		isQuoted := strings.Contains(raw, `"`+word+`"`) || strings.Contains(raw, "'"+word+"'")
+		isName := identifier.MatchString(word) || isQuoted || beforeName.MatchString(previous)
+		if !isName && !filler.MatchString(word) {
+			return false
+		}
+		previous = word
 	}
-	x.message = strings.Clone(text)
-	if stamp.Step < time.Second {
-		x.copy = l.Host + " " + l.Time + " " + l.Text[:min(len(l.Text), longestQuote)]
-	}
-	if strings.ContainsAny(tail, "0123456789") {
-		x.tail = x.message[len(text)-len(tail):]
-	}
-	s.sightings = append(s.sightings, x)
 	return true
 }
 
-func (x sighting) isNear(y sighting) bool { return x.at.Sub(y.at).Abs() <= jitter }
-
-// isEchoed reports whether at least half of a shape's lines have another that says the same at the same moment.
-func (s *shape) isEchoed() bool {
-	echoed := sliceutil.Count(s.sightings, func(x sighting) bool {
-		same := sliceutil.Where(s.sightings, func(y sighting) bool {
-			return x.isNear(y) && (x.message == y.message || x.tail != "" && x.tail == y.tail)
-		})
-		isNoCopy := func(y sighting) bool { return x.copy == "" || x.copy != y.copy }
-		return len(same) > 1 && slices.ContainsFunc(same, isNoCopy)
-	})
-	return echoed > 0 && 2*echoed >= len(s.sightings)
-}
-
-// precedesTakeovers reports whether an acquisition follows soon after each line of a shape. Words such as "became
-// follower" then mark the end of a term. Otherwise they may be from the start of a process that was killed long before.
-func (s *shape) precedesTakeovers(acquisitions []sighting) bool {
-	const longestElection = 10 * time.Second
-	return !slices.ContainsFunc(s.sightings, func(x sighting) bool {
-		return !slices.ContainsFunc(acquisitions, func(y sighting) bool {
-			return !y.at.Before(x.at) && y.at.Sub(x.at) <= longestElection
-		})
-	})
+// fieldsAgainst returns the indexes of the fields that may contradict what the sentence states.
+func (p phrasing) fieldsAgainst(stated role) (indexes []int) {
+	isBadNews := stated == loses || stated == demoted || stated == follows || stated == fails
+	for i, word := range p.words {
+		if i >= p.start && i < p.end || !isField(word) {
+			continue
+		}
+		key, value, _ := strings.Cut(word, "=")
+		isAboutLease := strongSubject.MatchString(key)
+		var contradicts bool
+		if isBadNews { // an error or a reason is to be expected
+			contradicts = switchField.MatchString(word) && falseField.MatchString(word) != isAboutLease &&
+				(isAboutLease || outcomeField.MatchString(word))
+		} else {
+			hasError := errorField.MatchString(word) && !emptyField.MatchString(word)
+			hasBadOutcome := outcomeField.MatchString(word) && !goodOutcome.MatchString(word)
+			isFalse := falseField.MatchString(word) && !errorField.MatchString(word)
+			contradicts = hasError || hasBadOutcome || isFalse || negation.MatchString(asWords(value))
+		}
+		if contradicts {
+			indexes = append(indexes, i)
+		}
+	}
+	return indexes
 }

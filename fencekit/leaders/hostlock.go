@@ -38,6 +38,9 @@ type hostLockState struct {
 
 // take takes a line, and returns the term that it begins, if any. First is its host's first line.
 func (s *hostLockState) take(e, first trace.Event) (begun *Term) {
+	if roleOf(e) == undecided { // see [Story.checkUndecided]
+		return nil
+	}
 	if s.refutesLoss(e) {
 		s.keep(e)
 	}
@@ -80,6 +83,9 @@ func (s *hostLockState) take(e, first trace.Event) (begun *Term) {
 		s.stepDown(e)
 	default:
 		s.prolong(e)
+	}
+	if shows == retries && s.term != nil && !s.idle {
+		s.term.retry = e.Seq
 	}
 	if shows == acquires {
 		s.wordings = append(s.wordings[max(0, len(s.wordings)-mostWordings):], wordingOf(e))
@@ -172,7 +178,7 @@ func (s *hostLockState) carryOn(e trace.Event) {
 	switch t, shows := s.term, roleOf(e); {
 	case shows == asks || shows == follows:
 		t.Ending, t.Latest, s.open = Unlogged, e.At, false
-	case shows == loses || shows == exits:
+	case shows == loses || shows == exits || shows == retries:
 		s.end(e, Lost)
 	case shows == releases:
 		s.end(e, Released)

@@ -43,6 +43,9 @@ const (
 	shutsDown role = "shuts down" // it releases the lease, if it has it
 	starts    role = "starts"     // its process starts, so an earlier one has ended
 
+	retries   role = "retries"   // it has lost the lease, and keeps running while it tries to get it back
+	undecided role = "undecided" // the line is about the lease, and the user has yet to say what it shows
+
 	// No pattern has these. They stand for a line that must be missing; see [Reader.checkTransitions].
 	restarts    role = "new-process"  // like starts
 	seenLeading role = "seen-leading" // it leads, and no line shows since when
@@ -86,7 +89,7 @@ func (r role) decides() bool { return r.stance() != 0 }
 
 // roles are those of a file of patterns.
 var roles = []role{asks, acquires, leads, renews, lapses, follows, loses, resigns, releases, exits, fails, other,
-	holds, acts, demoted, shutsDown, starts, stops, rivals, unreachable, answered}
+	holds, acts, demoted, shutsDown, starts, retries, undecided, stops, rivals, unreachable, answered}
 
 // Patterns say how one program words what happens to its leases. docs/reference/file-formats.md has the form of their
 // file.

@@ -1,6 +1,7 @@
 package leaders_test
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -32,25 +33,30 @@ func TestTheStartersGuesses(t *testing.T) {
 		"This node is now the leader":                 "acquires",
 		"Became the new leader":                       "acquires",
 		"Entering leader role":                        "acquires",
-		"so at last, a day or so on, we got the lock": "acquires",
-		"n1 elected leader n2 in epoch 4":             "other",
-		"Elected leader":                              "other",
-		"New leader elected: n2":                      "other",
-		"got new master 10.0.0.2":                     "other",
-		"n2 is now the leader":                        "other",
-		"The leader is still n2":                      "other",
-		"n1 lost leader n2 in epoch 4":                "other",
-		"lost the leader lock":                        "loses",
-		"cluster leadership lost":                     "loses",
-		"could not reach a quorum, stepping down":     "loses",
-		"stepping down for a graceful shutdown":       "releases",
-		"Lost connection to the master":               "unreachable",
-		"event=lease_acquired node=a":                 "acquires",
-		"election event=leadership_lost node=a":       "loses",
-		"event=leader_elected node=a":                 "other",
-		"lock not acquired":                           "follows",
-		"n1 became follower in epoch 5":               "follows",
-		"Promoting from standby, became the primary":  "acquires",
+		"so at last, a day or so on, we got the lock": "undecided",
+		"we got the lock":                             "acquires",
+		"Successfully acquired lock 'billing'":        "acquires",
+		"renewed the lease ttl=15s err=<nil>":         "leads",
+		"Trying to acquire the lock for billing":      "asks",
+		"could not extend the leader lease within the deadline of its term; abdicating lease=jobs": "loses",
+		"n1 elected leader n2 in epoch 4":            "undecided",
+		"Elected leader":                             "undecided",
+		"New leader elected: n2":                     "undecided",
+		"got new master 10.0.0.2":                    "undecided",
+		"n2 is now the leader":                       "undecided",
+		"The leader is still n2":                     "undecided",
+		"n1 lost leader n2 in epoch 4":               "undecided",
+		"lost the leader lock":                       "loses",
+		"cluster leadership lost":                    "loses",
+		"could not reach a quorum, stepping down":    "loses",
+		"stepping down for a graceful shutdown":      "releases",
+		"Lost connection to the master":              "unreachable",
+		"event=lease_acquired node=a":                "acquires",
+		"election event=leadership_lost node=a":      "loses",
+		"event=leader_elected node=a":                "undecided",
+		"lock not acquired":                          "follows",
+		"n1 became follower in epoch 5":              "follows",
+		"Promoting from standby, became the primary": "acquires",
 	} {
 		line := logOf("0 " + message)
 		r := withStarter(t, files{"a": line})
@@ -109,25 +115,126 @@ func TestAStarterNeedsNoAcquisition(t *testing.T) {
 	texts := goldenSentences(t)
 	for want, log := range map[string]string{
 		"10:00:05": logOf("0 started", "5 giving way, leadership lost"),
-		"":         logOf("0 the current leader is n2"),
+		"a.log:1":  logOf("0 the current leader is n2"),
 	} {
 		f := files{"a": log}
 		s := f.tell(t, withStarter(t, f))
 		texts[log] = s.Answer
-		if dataIn(s.Answer) != want || (len(s.Terms) == 0) != (want == "") {
-			t.Errorf("got %d terms and %q, want a loss at %q", len(s.Terms), s.Answer, want)
+		if dataIn(s.Answer) != want || (len(s.Terms) == 0) != (len(s.Changes) == 0) {
+			t.Errorf("got %d terms and %q, want an answer that names %q", len(s.Terms), s.Answer, want)
 		}
 	}
 }
 
-func TestStarterTakesNoNegationForAChange(t *testing.T) {
+// inFormats returns a message with some fields as a line of text, of logfmt and of JSON.
+func inFormats(message string, fields ...string) []string {
+	const at = "2026-03-02T10:00:30.000Z"
+	var text, object string
+	for pair := range slices.Chunk(fields, 2) {
+		text += fmt.Sprintf(" %s=%q", pair[0], pair[1])
+		object += fmt.Sprintf(",%q:%q", pair[0], pair[1])
+	}
+	return []string{
+		fmt.Sprintf("%s WARN app.Elector - %s%s\n", at, message, text),
+		fmt.Sprintf("time=%s level=warn msg=%q%s\n", at, message, text),
+		fmt.Sprintf(`{"time":%q,"level":"warn","msg":%q%s}`+"\n", at, message, object),
+	}
+}
+
+func TestALineThatSaysNoIsLeftUndecided(t *testing.T) {
+	for _, c := range [][]string{
+		{"could not renew the lease"}, {"unable to extend the lock"}, {"didn't renew the lease"},
+		{"didn’t get the lock"}, {"lease not renewed"}, {"lease renewal denied"}, {"gave up renewing the lease"},
+		{"failed - acquired lease"}, {"lock acquired elsewhere"}, {"got lock conflict"}, {"renewed the lease too late"},
+		{"not becoming primary, too few votes"}, {"never became leader"}, {"won't step down as leader"},
+		{"lease not lost"}, {"expiration: revoked lease"},
+		{"almost lost the lease"}, {"if the lease is not renewed, stepping down"},
+		{"lease expired, acquired lease"}, {"released the lock after the heartbeat stalled"},
+		{"failed to renew the lease for job billing in namespace shop of cluster west", "lock", "jobs"},
+		{"renewed lease", "err", "context deadline exceeded"}, {"lease renewed", "success", "false"},
+		{"lease renewed", "attempt", "3", "status", "409"}, {"state changed", "leader", "false"},
+		{"heartbeat", "is_leader", "false"}, {"sync stopped", "err", "could not renew the lease"},
+	} {
+		good := inFormats("renewed lease")
+		for i, line := range inFormats(c[0], c[1:]...) {
+			r := withStarter(t, files{"a": good[i] + line})
+			if got := r.Shows(line); got != "undecided" {
+				t.Errorf("%s is under %q", line, got)
+			}
+			if got := r.Shows(good[i]); got != "leads" {
+				t.Errorf("beside %s, a renewal is under %q", line, got)
+			}
+		}
+	}
+}
+
+func TestAStarterKeepsNegationsAndFieldsThatDecide(t *testing.T) {
+	log := logOf("0 became leader", "5 renewed lease", "10 renewed lease err=timeout", "11 state changed leader=true",
+		"12 state changed leader=false", "13 after all its attempts the elector could not renew the lease lease=jobs",
+		"14 renewal failed", "15 new leader elected: n2", "16 acquired lock billing", "17 sold 3 tickets")
+	starter, err := leaders.Starter(strings.NewReader(log))
+	if err != nil {
+		t.Fatal(err)
+	}
+	goldenSentences(t)["starter"] = starter
+}
+
+func TestAPatternThatMatchesTwoMeaningsIsUndecided(t *testing.T) {
+	const beginning = "renewed the lease for job 7 on node 3 in term 4 of epoch 5"
+	log := logOf("0 "+beginning, "5 "+beginning+" too late")
+	r := withStarter(t, files{"a": log})
+	for line := range strings.Lines(log) {
+		if got := r.Shows(line); got != "undecided" {
+			t.Errorf("%s is under %q", line, got)
+		}
+	}
+}
+
+func TestNoLineAboutTheLeaseIsLeftOutOfAStarter(t *testing.T) {
+	log := logOf("0 became leader")
+	for i := range 26 * 26 {
+		log += logOf(fmt.Sprintf("1 lease check %c%c done", 'a'+i/26, 'a'+i%26))
+	}
+	log += logOf("9 zapped our leadership", "9 the session has expired", "9 event=lease_gone")
+	r := withStarter(t, files{"a": log})
+	for line := range strings.Lines(log) {
+		if r.Shows(line) == "" {
+			t.Errorf("no pattern matches %s", line)
+		}
+	}
+}
+
+func TestRenewalsOfOtherThingsNeedNoStarter(t *testing.T) {
+	if starter, err := leaders.Starter(strings.NewReader(logOf("0 renewed the certificate"))); starter != "" {
+		t.Errorf("got %v and\n%s", err, starter)
+	}
+}
+
+func TestAnUndecidedLineAllowsNoAllClear(t *testing.T) {
+	const known = "acquires: became leader\nreleases: released the lease\nasks: waiting for\n"
+	quiet := logOf("0 became leader", "30 could not renew the lease", "90 sold a ticket")
 	texts := goldenSentences(t)
-	for _, text := range []string{"not becoming primary, too few votes", "never became leader", "won't step down"} {
-		starter, err := leaders.Starter(strings.NewReader("2026-03-02 10:00:00 INFO " + text + "\n"))
-		texts[text] = starter
-		r := withPatterns(t, starter)
-		if err != nil || r.Shows(text) != "other" {
-			t.Errorf("%q gives %v:\n%s", text, err, starter)
+	for name, c := range map[string]struct {
+		files
+		undecided, decided audit.Outcome
+	}{
+		"one host": {files{"a": quiet}, audit.Unknown, audit.Unknown},
+		"a standby": {files{"a": quiet, "b": logOf("1 waiting for the lease", "91 sold a ticket")},
+			audit.Unknown, audit.OK},
+		"a handover": {files{"a": quiet + logOf("95 released the lease"), "b": logOf("96 became leader")},
+			audit.Unknown, audit.OK},
+		"an overlap": {files{"a": quiet + logOf("95 released the lease"), "b": logOf("60 became leader")},
+			audit.Violated, audit.Violated},
+	} {
+		s := c.tell(t, withPatterns(t, known+"undecided: could not renew"))
+		texts[name] = s.Answer + "\n" + s.Digest.Answer
+		isDoubted := len(s.Doubts) > 0 && s.Doubts[0].Check == "patterns"
+		if got := s.Audit.Report.Verdicts[0].Outcome; got != c.undecided || isDoubted != (got == audit.Unknown) {
+			t.Errorf("%s: got %v and the doubts %v, want %v", name, got, s.Doubts, c.undecided)
+		}
+		s = c.tell(t, withPatterns(t, known+"other: could not renew"))
+		if got := s.Audit.Report.Verdicts[0].Outcome; got != c.decided {
+			t.Errorf("%s, decided: got %v, want %v", name, got, c.decided)
 		}
 	}
 }

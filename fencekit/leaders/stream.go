@@ -38,7 +38,7 @@ func byOrigin(entries []entry) iter.Seq2[string, []entry] {
 		origins := sliceutil.Distinct(sliceutil.Map(matching, func(e entry) string { return e.origin }))
 		contenders := map[string]bool{}
 		for _, e := range matching {
-			if e.role == asks || e.role == acquires || e.role == follows || e.role == other {
+			if slices.Contains([]role{asks, acquires, follows, other, undecided}, e.role) {
 				contenders[e.origin] = true
 			}
 		}

@@ -53,6 +53,7 @@ type Term struct {
 	second         bool          // its host had the lock already
 	demotion       *demotion     // the latest, or nil
 	ended          time.Duration // To, before an exit extended it
+	retry          int           // the event from which its host tried to get the lost lease back, or 0
 	strayExit      int           // the event of a later exit that may belong to it, or 0
 }
 

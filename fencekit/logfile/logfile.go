@@ -236,10 +236,10 @@ func (f *File) readLogs() ([]*trace.Log, error) {
 	case f.err != nil:
 		return nil, f.err
 	case !whole || f.options.Patterns != nil:
-		return nil, f.options.unknownText(f.name, f.stream(), nil)
+		return nil, f.unknownText(whole, nil)
 	case f.read != nil:
 		return f.read(f)
-	case f.what == jepsenText:
+	case f.what == jepsenText || f.Kind == Programs:
 		return nil, f.refusal()
 	}
 	logs, err := readUnknown(f) // what looks like another file may be a log that quotes one
@@ -255,8 +255,7 @@ func (f *File) readLogs() ([]*trace.Log, error) {
 	case f.Kind != Application || f.isCutAtCommas() || f.isSentences():
 		err = nil
 	}
-	f.rewind()
-	return nil, f.options.unknownText(f.name, f.stream(), err)
+	return nil, f.unknownText(f.rewind(), err)
 }
 
 // Refuse is for a command that could not use the file, and has an error that says so. Command is a part of its command

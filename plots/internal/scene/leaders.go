@@ -210,7 +210,7 @@ var lineNames = map[string]string{
 	"unreachable": "no answer", "answered": "refused", "fails": "request fails", "asks": "starts again",
 	"follows": "follows", "other": "logs again", "last-line": "log ends", "first-line": "log begins",
 	"holds": "leads", "acts": "acts as leader", "demoted": "loses it", "lapses": "fails to renew",
-	"resigns": "steps down", "starts": "process starts",
+	"resigns": "steps down", "starts": "process starts", "retries": "tries to recover",
 }
 
 // evidenceNames are the names of log lines that are evidence of a cause, by the kind of evidence.

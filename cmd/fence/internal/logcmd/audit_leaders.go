@@ -67,7 +67,7 @@ func offerPatterns(o *cli.Output, err error) error {
 	}
 	io.WriteString(o.App.Stdout, unknown.Starter)
 	return fmt.Errorf("%w\na starter pattern file was written to standard output: "+
-		"save it with > mine.yaml, and check its guesses", err)
+		"save it with > mine.yaml, check its guesses, and decide any lines under undecided", err)
 }
 
 // tellLeaders tells who led when.
