@@ -33,6 +33,7 @@ func TestAStatementRunsOnce(t *testing.T) {
 			lines := bufio.NewScanner(in)
 			lines.Scan()
 			_, missing := os.Stat("missing")
+			_ = missing
 			os.Setenv("LEASE", "5s")
 			flag.ErrHelp = io.EOF`},
 		{code: "func rule() int { return limit }\nlimit := 100\nlines.Scan()"},
@@ -225,7 +226,8 @@ func TestStylesLastThroughCells(t *testing.T) {
 			t = t.Style("margin=1s", "name=careful", "color=#123456").Style("abort_pct", "bold=min")
 			f := t.Plot("clients", "abort_pct").By("margin").Style("marker=none")
 			before := string(nb.Must(f.Bytes("svg")))
-			_, err := t.Frame().Column("marginms")`},
+			_, err := t.Frame().Column("marginms")
+			_ = err`},
 		{code: `later := string(nb.Must(t.Where("margin", "1s").Plot("clients", "abort_pct").Bytes("svg")))
 			text := t.Select("abort_pct").String()
 			fmt.Println(string(nb.Must(f.Bytes("svg"))) == before, strings.Contains(later, "#123456"),

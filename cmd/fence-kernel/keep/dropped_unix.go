@@ -21,11 +21,18 @@ var reportedPlaces sync.Map
 // as failed. Each line is reported once.
 func Dropped(callee string, err error) {
 	if err != nil {
-		reportDropped(callee, err)
+		reportDropped(callee, "an error", err)
 	}
 }
 
-func reportDropped(callee string, err error) {
+// Unread is like Dropped, for an error that is assigned to a variable and never read.
+func Unread(callee string, err error) {
+	if err != nil {
+		reportDropped(callee, "an error that is never read", err)
+	}
+}
+
+func reportDropped(callee, what string, err error) {
 	if isExpected(callee, err) || isMuted.Load() {
 		return
 	}
@@ -40,7 +47,7 @@ func reportDropped(callee string, err error) {
 	// The running cell is the file "cell", and an earlier one has a name such as "cell[3]".
 	place = strings.NewReplacer("cell:", "line ", "cell[", "cell [", "]:", "], line ").Replace(filepath.Base(place))
 	// Unlike err.Error(), fmt survives a nil pointer in err, or a method that panics.
-	failLater(fmt.Sprintf("%s: %s returned an error: %v", place, callee, err))
+	failLater(fmt.Sprintf("%s: %s returned %s: %v", place, callee, what, err))
 }
 
 // isExpected reports whether an error only says that the work of a call was done already.

@@ -9,16 +9,31 @@ import (
 
 // This file warns of the results that a statement throws away.
 
-// returnsError reports whether a statement is a call whose last result is an error that is worth a warning.
+// failingCall returns an expression if it is a call whose last result is an error that is worth a warning, or else nil.
+func (p *program) failingCall(e ast.Expr) *ast.CallExpr {
+	call, ok := ast.Unparen(e).(*ast.CallExpr)
+	if !ok || p.info.Types[call.Fun].IsType() || isPrint(p.info.Uses[calleeName(call)]) {
+		return nil
+	}
+	results := p.resultsOf(e)
+	if len(results) == 0 || !isError(results[len(results)-1]) {
+		return nil
+	}
+	return call
+}
+
+// returnsError reports whether a statement is only a [program.failingCall].
 func (p *program) returnsError(node ast.Stmt) bool {
 	e, ok := node.(*ast.ExprStmt)
-	if !ok {
-		return false
+	return ok && p.failingCall(e.X) != nil
+}
+
+// calleeText returns what a message calls the function of a call.
+func (p *program) calleeText(call *ast.CallExpr) string {
+	if callee := p.info.Uses[calleeName(call)]; callee != nil {
+		return withUsersNames(nameOf(callee))
 	}
-	call, isCall := ast.Unparen(e.X).(*ast.CallExpr)
-	results := p.resultsOf(e.X)
-	return isCall && !p.info.Types[call.Fun].IsType() && len(results) > 0 && isError(results[len(results)-1]) &&
-		!isPrint(p.info.Uses[calleeName(call)])
+	return "the call"
 }
 
 // checkingError returns the rewritten text of a statement. If that drops an error, it returns a block that passes the
@@ -27,13 +42,10 @@ func (in *instrumenter) checkingError(node ast.Stmt, text string, s scope) strin
 	if s.untracked || !in.returnsError(node) {
 		return text
 	}
-	call, name := ast.Unparen(node.(*ast.ExprStmt).X).(*ast.CallExpr), "the call"
-	if callee := in.info.Uses[calleeName(call)]; callee != nil {
-		name = withUsersNames(nameOf(callee))
-	}
+	call := in.failingCall(node.(*ast.ExprStmt).X)
 	blanks := strings.Repeat("_, ", len(in.resultsOf(call))-1)
 	return fmt.Sprintf("{%s%s := %s;%s%s.Dropped(%q, %[2]s)}%[7]s", blanks, errorName, text, in.directiveAt(node.Pos()),
-		keepName, name, in.directiveAt(node.End()))
+		keepName, in.calleeText(call), in.directiveAt(node.End()))
 }
 
 // discardedResults returns a warning for each call in a statement whose figure, table or frame is thrown away. Their

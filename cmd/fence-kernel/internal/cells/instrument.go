@@ -33,6 +33,7 @@ type instrumenter struct {
 	version   string                         // differs if any declaration does
 	written   map[string]bool                // the names of the copies that this program has added to state
 	arguments []string                       // see [instrumented]
+	unread    map[ast.Node]errorResult       // see [unreadErrors]
 }
 
 // instrument instruments a program. In a test, the declared functions get no calls that a benchmark would measure.
@@ -41,7 +42,7 @@ func instrument(r *resolver, isTest bool) instrumented {
 		instrument(r, false)
 	}
 	in := &instrumenter{program: r.plain, state: r.state, functions: map[types.Object]*ast.FuncDecl{},
-		written: map[string]bool{}}
+		written: map[string]bool{}, unread: unreadErrors(r.plain, r.state)}
 	out := instrumented{declarations: map[string]string{}, versions: in.indexDeclarations(),
 		parsesFlags: len(r.plan.Own) > 0 && !r.plan.OwnMain}
 	for object := range r.replaced {

@@ -163,8 +163,10 @@ func (t *Translation) NewlyOutdated(found State) string {
 
 // latest marks an expression that stands for a name of the notebook, in a function that may be stored.
 func latest(name, expression string) string {
-	return " /*fenceName " + name + "*/" + expression + "/**/"
+	return " " + latestMark(name) + expression + "/**/"
 }
+
+func latestMark(name string) string { return "/*fenceName " + name + "*/" }
 
 var latestName = lazyregexp.New(`/\*fenceName ([^*]+)\*/.*?/\*\*/`)
 
