@@ -29,7 +29,7 @@ func Named[F any](name string, f F) F {
 	return f
 }
 
-// Unregistered returns f, a closure of the notebook that cannot be probed.
+// Unregistered returns f, a closure of the notebook that cannot be probed, or the receiver of such a method value.
 func Unregistered[F any](f F) F {
 	if !hasUnregistered.Load() {
 		hasUnregistered.Store(true)

@@ -86,48 +86,6 @@ func (in *instrumenter) nameOfLiteral(f *ast.FuncLit) string {
 	return ""
 }
 
-// methodValue rewrites x.M as a closure that captures the receiver, so that it can be stored.
-func (in *instrumenter) methodValue(e *ast.SelectorExpr, selection *types.Selection, s scope) string {
-	method, signature := selection.Obj().(*types.Func), selection.Type().(*types.Signature)
-	receiver, t := "("+in.rewrite(e.X, s)+")", selection.Recv()
-	if len(selection.Index()) > 1 || !in.canName(t, signature) {
-		return keepName + ".Unregistered(" + in.operand(e, s) + ")"
-	}
-	_, wantsPointer := method.Signature().Recv().Type().Underlying().(*types.Pointer)
-	if _, isPointer := t.Underlying().(*types.Pointer); wantsPointer && !isPointer {
-		receiver, t = "&"+receiver, types.NewPointer(t)
-	} else if isPointer && !wantsPointer {
-		receiver, t = "*"+receiver, indirect(t)
-	}
-	var parameters, arguments, results []string
-	for i, parameter := range typesOf(signature.Params()) {
-		argument, text := fmt.Sprint("a", i), in.typeText(parameter)
-		if signature.Variadic() && i == signature.Params().Len()-1 {
-			argument, text = argument+"...", "..."+strings.TrimPrefix(text, "[]")
-		}
-		parameters, arguments = append(parameters, fmt.Sprintf("a%d %s", i, text)), append(arguments, argument)
-	}
-	call := fmt.Sprintf("(*fenceReceiver).%s(%s)", method.Name(), strings.Join(arguments, ", "))
-	for _, result := range typesOf(signature.Results()) {
-		results = append(results, in.typeText(result))
-	}
-	if results != nil {
-		call = "return " + call
-	}
-	if effect := in.effectOf(method); effect != "" {
-		call = effectCall(effect) + call
-	}
-	funcType := fmt.Sprintf("func(%s) (%s)", strings.Join(parameters, ", "), strings.Join(results, ", "))
-	name := codeName(in.typeText(t) + " " + funcType + call)
-	in.state.Code[name] = Code{Kind: funcCode, Text: fmt.Sprintf("func %s(fenceReceiver *%s) interface{} { "+
-		"return %s.Literal(%s { if %s.Enter() { %[3]s.Reveal(%[1]q, fenceReceiver) }; %[6]s }) }",
-		name, in.typeText(t), keepName, funcType, in.site(nil), call)}
-	// A local name may hide the types here, so a helper at the top level names them.
-	bind := in.state.addCode(Code{Text: fmt.Sprintf("func $(fenceReceiver %s) %s { return %s(&fenceReceiver).(%[2]s) }",
-		in.typeText(t), funcType, name)})
-	return bind + "(" + receiver + ")" + in.directiveAt(e.End())
-}
-
 // funcValue returns the text of an expression. If the expression is a declared function or a method expression, it
 // registers the value, so that it can be stored. id is the last name in the expression.
 func (in *instrumenter) funcValue(e ast.Expr, id *ast.Ident, text string) string {

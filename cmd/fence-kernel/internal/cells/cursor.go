@@ -62,11 +62,25 @@ type openCall struct {
 // innermostCall returns the innermost call that is open after the tokens.
 func innermostCall(tokens []lexeme) (openCall, bool) {
 	for _, i := range slices.Backward(openBrackets(tokens)) {
-		if tokens[i].kind == token.LPAREN && i > 0 && tokens[i-1].kind == token.IDENT {
-			return openCall{tokens[i-1], tokens[i+1:]}, true
+		callee := withoutTypeArguments(tokens[:i])
+		if last := len(callee) - 1; tokens[i].kind == token.LPAREN && last >= 0 && callee[last].kind == token.IDENT {
+			return openCall{callee[last], tokens[i+1:]}, true
 		}
 	}
 	return openCall{}, false
+}
+
+// withoutTypeArguments returns tokens without the pair of square brackets at their end, if there is one.
+func withoutTypeArguments(tokens []lexeme) []lexeme {
+	last := len(tokens) - 1
+	if last < 0 || tokens[last].kind != token.RBRACK {
+		return tokens
+	}
+	open := openBrackets(tokens[:last])
+	if len(open) == 0 {
+		return tokens
+	}
+	return tokens[:open[len(open)-1]]
 }
 
 // index returns the index of the argument that is being typed.
