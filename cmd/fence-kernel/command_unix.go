@@ -53,7 +53,15 @@ func startProgram(p *store.Process) error {
 	if err := cmp.Or(os.Rename(os.Args[0]+"~", os.Args[0]), enter(p)); err != nil {
 		return err
 	}
-	return syscall.Exec(os.Args[0], os.Args, os.Environ())
+	args := os.Args
+	if len(args) == 3 && args[1] == cells.EncodedArguments {
+		typed, err := hex.DecodeString(args[2])
+		if err != nil {
+			return err
+		}
+		args = append([]string{args[0]}, splitWords(string(typed))...)
+	}
+	return syscall.Exec(args[0], args, os.Environ())
 }
 
 // runCommand carries out a command of [cells.Translation.DelegateCommands].
@@ -102,10 +110,11 @@ func execute(folderErr error, program string, args ...string) error {
 	return syscall.Exec(path, append([]string{program}, args...), os.Environ())
 }
 
-// splitWords splits a command at blanks outside double quotes. Inside them, a backslash escapes the next character.
+// splitWords splits a command at blanks outside double quotes. Inside them, \n, \t, \" and \\ are escapes. Any other
+// backslash stays, as in the regular expression "\d+".
 func splitWords(command string) []string {
 	const inQuotes = `"(?:\\.|[^"\\])*"?`
-	unescape := strings.NewReplacer(`\n`, "\n", `\t`, "\t", `\\`, `\`, `\"`, `"`, `\`, "", `"`, "")
+	unescape := strings.NewReplacer(`\n`, "\n", `\t`, "\t", `\\`, `\`, `\"`, `"`, `"`, "")
 	words := regexp.MustCompile(`(?:`+inQuotes+`|[^\s"])+`).FindAllString(command, -1)
 	quoted := regexp.MustCompile(inQuotes)
 	for i, word := range words {

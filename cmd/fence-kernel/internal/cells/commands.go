@@ -4,6 +4,7 @@ import (
 	"encoding/hex"
 	"slices"
 	"strings"
+	"unicode"
 
 	"fence/internal/lazyregexp"
 )
@@ -14,6 +15,8 @@ const (
 	CommandProgram = "fence-command"
 	// CaptureSuffix follows the path of the kernel's socket in the name of a link to the file of %capture.
 	CaptureSuffix = "-capture"
+	// EncodedArguments is the first argument of a cell's program if the second holds the real ones in hexadecimal.
+	EncodedArguments = "fence-encoded-arguments"
 )
 
 // commandStart matches the start of a line that GoNB takes for a command, even inside a raw string.
@@ -53,7 +56,7 @@ func (t *Translation) DelegateCommands(canPrompt bool) {
 		case name == "%capture":
 			line += "\n%capture ${FENCE_KERNEL}" + CaptureSuffix
 		case name != "%cd" && name != "%env" && name != "%":
-			line = command
+			line = t.encodeArguments(command)
 		}
 		code.WriteString(line + strings.Repeat("\n", strings.Count(typed, "\n")))
 	}
@@ -61,4 +64,19 @@ func (t *Translation) DelegateCommands(canPrompt bool) {
 	if reads {
 		t.Output += emptyInputNote
 	}
+}
+
+// argumentsCommand matches a command that sets the arguments of the program. Its groups are the command and those.
+var argumentsCommand = lazyregexp.New(`^(%(?:%|main|args|test|exec[ \t]+\S+))[ \t]+(.*)$`)
+
+// encodeArguments returns a command in a form in which GoNB cannot garble the arguments of the program. GoNB takes each
+// byte for a character, and drops backslashes between quotes. Other text stays, since decoding needs a launcher.
+func (t *Translation) encodeArguments(command string) string {
+	parts := argumentsCommand.FindStringSubmatch(command)
+	isGarbled := func(r rune) bool { return r > unicode.MaxASCII || r == '\\' }
+	if parts == nil || !strings.ContainsFunc(parts[2], isGarbled) || t.IsForBrowser() { // a browser has no launcher
+		return command
+	}
+	t.Plan.EncodesArguments = true
+	return parts[1] + " " + EncodedArguments + " " + hex.EncodeToString([]byte(parts[2]))
 }

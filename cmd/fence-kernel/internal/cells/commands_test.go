@@ -3,6 +3,7 @@ package cells
 import (
 	"encoding/hex"
 	"regexp"
+	"strings"
 	"testing"
 )
 
@@ -31,6 +32,26 @@ func TestDelegatedCommands(t *testing.T) {
 		})
 		if got != c.want || (translation.Output != "") != c.warned {
 			t.Errorf("%q: got %q with the output %q, want %q", c.code, got, translation.Output, c.want)
+		}
+	}
+}
+
+func TestOnlyArgumentsThatGoNBWouldGarbleAreEncoded(t *testing.T) {
+	encoded := func(text string) string { return EncodedArguments + " " + hex.EncodeToString([]byte(text)) }
+	for code, want := range map[string]string{
+		`%args a "b c" $d`:     `%args a "b c" $d`,
+		"%args Zürich \\\n b":  "%args " + encoded("Zürich   b") + "\n",
+		`%test -test.run "\d"`: "%test " + encoded(`-test.run "\d"`),
+		"//gonb:%% é":          "%% " + encoded("é"),
+		"%main é":              "%main " + encoded("é"),
+		"%exec grüß é":         "%exec grüß " + encoded("é"),
+		"%exec grüß":           "%exec grüß",
+		"%wasm\n%args Zürich":  "%wasm\n%args Zürich",
+	} {
+		translation := new(History).Translate(code, 1)
+		translation.DelegateCommands(true)
+		if translation.Code != want || translation.Plan.EncodesArguments != strings.Contains(want, EncodedArguments) {
+			t.Errorf("%q: got %q and %t, want %q", code, translation.Code, translation.Plan.EncodesArguments, want)
 		}
 	}
 }
