@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"fence/fencekit/frame"
+	"fence/fencekit/lease"
 	"fence/internal/sliceutil"
 )
 
@@ -16,7 +17,7 @@ func timed(b *testing.B, trials, workers int) time.Duration {
 	e := New()
 	e.Trials, e.Workers = trials, workers
 	start := time.Now()
-	if _, n, err := e.Tallies(context.Background()); err != nil || n != trials {
+	if _, n, err := talliesOf(context.Background(), e); err != nil || n != trials {
 		b.Fatalf("%d trials: got %d, %v", trials, n, err)
 	}
 	return time.Since(start)
@@ -87,4 +88,13 @@ func BenchmarkLargeGrid(b *testing.B) {
 		plain += timed(b, trials, 1)
 	}
 	b.ReportMetric(float64(grid)/combinations/(float64(plain)/trials), "trials/combination")
+}
+
+// talliesOf runs plain trials without building a frame. It returns a tally per posture, and the number of trials.
+func talliesOf(ctx context.Context, e Experiment) ([]lease.Tally, int, error) {
+	if err := e.prepare(ctx); err != nil {
+		return nil, 0, err
+	}
+	d := design{combinations: []Experiment{e}}
+	return d.tallies(ctx)
 }

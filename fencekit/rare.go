@@ -30,7 +30,7 @@ const (
 	// at most [MaxAutomaticTrials]. After 100,000 trials, a rate without any hit does not keep them running.
 	//
 	// It cannot be combined with early release or [Experiment.Parts]. Functions that return unweighted counts, such as
-	// [EachTrial] and [Experiment.Tallies], refuse it.
+	// [EachTrial] and [Experiment.MarginTallies], refuse it.
 	RareSampling
 )
 

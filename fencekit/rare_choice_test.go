@@ -69,7 +69,7 @@ func TestChooseSamplingAgreesWithTheWholeSweep(t *testing.T) {
 	for trials := 1; trials < 2000; trials += 1 + trials/4 {
 		e := checkedWith(t, trials, "")
 		e.Seed = uint64(trials)
-		tallies, _, err := e.Tallies(t.Context())
+		tallies, _, err := talliesOf(t.Context(), e)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -98,7 +98,7 @@ func TestChooseSamplingIsInterrupted(t *testing.T) {
 func TestAbortsPerYearAreThoseOfALongRun(t *testing.T) {
 	for _, settings := range []string{"margin=0s", "margin=2500ms", "margin=1s sources=none", "margin=1s clients=1"} {
 		long := checkedWith(t, 20, settings+" horizon=12h")
-		tallies, _, err := long.Tallies(t.Context())
+		tallies, _, err := talliesOf(t.Context(), long)
 		if err != nil {
 			t.Fatal(err)
 		}

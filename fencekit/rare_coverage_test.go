@@ -254,7 +254,7 @@ func BenchmarkRare(b *testing.B) {
 	b.Run("plain-trial", func(b *testing.B) {
 		plain := one
 		plain.Sampling, plain.Trials, plain.Params.End = PlainSampling, b.N, lease.EndFinish
-		if _, _, err := plain.Tallies(b.Context()); err != nil {
+		if _, _, err := talliesOf(b.Context(), plain); err != nil {
 			b.Fatal(err)
 		}
 	})

@@ -142,15 +142,14 @@ func TestRareRefusals(t *testing.T) {
 		change(&changed)
 		return failure(Compare(ctx, changed))
 	}
-	_, _, tallies := e.Tallies(ctx)
 	_, _, marginTallies := e.MarginTallies(ctx, lease.Check, []time.Duration{0})
 	_, each := EachTrial(ctx, e, func(Trial) error { return nil })
 	trials := frame.Must(Trials(ctx, e))
 	for name, err := range map[string]error{
-		"early release": with(func(e *Experiment) { e.Params.EarlyRelease = true }),
-		"cut":           with(func(e *Experiment) { e.Params.End = lease.EndCut }),
-		"parts":         with(func(e *Experiment) { e.Parts = func() lease.Parts { return lease.Parts{} } }),
-		"tallies":       tallies, "margin tallies": marginTallies, "each trial": each,
+		"early release":  with(func(e *Experiment) { e.Params.EarlyRelease = true }),
+		"cut":            with(func(e *Experiment) { e.Params.End = lease.EndCut }),
+		"parts":          with(func(e *Experiment) { e.Parts = func() lease.Parts { return lease.Parts{} } }),
+		"margin tallies": marginTallies, "each trial": each,
 		"top":      failure(Top(ctx, e, lease.WorkDestroyed, 3)),
 		"control":  failure(Control(ctx, e)),
 		"drift":    failure(Drift(ctx, e, []float64{100})),

@@ -351,7 +351,7 @@ func TestStoryAgreesWithTheReport(t *testing.T) {
 		if findings != s.Report.Found || int64(outlived) != count("outlived") || fmt.Sprint(s.Report) != fmt.Sprint(frame.Must(Of(l))) {
 			t.Fatalf("seed %d: %d findings and %d holds that outlived; the report is %v", seed, findings, outlived, s.Report)
 		}
-		if s.WriteTable(); s.Guards != nil {
+		if s.Guards != nil {
 			g := *s.Guards[0].Effect
 			if g != (Effect{count("refused"), g.RefusedGood, count("unlocked_applied"), count("work_destroyed"), count("newer_overwritten")}) {
 				t.Fatalf("seed %d: as it happened %+v, but %s", seed, g, nonzero(s.Report))
@@ -384,15 +384,11 @@ func ExampleTell() {
 	story := frame.Must(Tell(log, 200*time.Millisecond))
 	fmt.Println(len(story.Cases), "cases;", story.Closest.Delay, "more for write", story.Closest.Write)
 	fmt.Println(frame.Must(frame.Col[int64](story.GuardTable(), "refused_good")))
-	fmt.Println(frame.Must(frame.Col[time.Duration](story.WriteTable(), "believed_left")))
 	fmt.Println(frame.Must(frame.Col[string](story.HoldTable(), "how")))
-	fmt.Println(frame.Must(frame.Col[string](story.StepTable(), "sentence")))
 	// Output:
 	// 0 cases; 180ms more for write 18
 	// [0 1 0 0 0]
-	// [100ms 920ms]
 	// [expired was still live]
-	// []
 }
 
 func TestTheHeadlineNamesEveryLostUpdate(t *testing.T) {

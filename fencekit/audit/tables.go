@@ -9,7 +9,6 @@ import (
 
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
-	"fence/internal/sliceutil"
 )
 
 // Hold is one client's turn at a lock, in truth and in belief. A time that there is not is nil.
@@ -124,24 +123,8 @@ func (s *Story) Writes() iter.Seq[Write] {
 // HoldTable has a row for each [Hold]. The columns of all tables are named as the fields in JSON, without _ns.
 func (s *Story) HoldTable() frame.Frame { return tableOf(slices.Collect(s.Holds())) }
 
-// WriteTable has a row for each [Write].
-func (s *Story) WriteTable() frame.Frame { return tableOf(slices.Collect(s.Writes())) }
-
 // GuardTable has a row for each [Guard]. The counts of one that cannot be computed are missing.
 func (s *Story) GuardTable() frame.Frame { return tableOf(s.Guards) }
-
-// StepTable has a row for each [Step], with the number of its case.
-func (s *Story) StepTable() frame.Frame {
-	type row struct {
-		Case int `json:"case"`
-		Step
-	}
-	var rows []row
-	for _, c := range s.Cases {
-		rows = append(rows, sliceutil.Map(c.Steps, func(step Step) row { return row{c.Number, step} })...)
-	}
-	return tableOf(rows)
-}
 
 // tableOf makes a column of each field, so that frames and JSON cannot drift apart. What is behind a nil pointer is missing.
 func tableOf[Row any](rows []Row) frame.Frame {

@@ -3,6 +3,7 @@ package election_test
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -82,8 +83,9 @@ func TestOwnAlgorithmsAreMarked(t *testing.T) {
 			func(_, n int) election.Algorithm { return &waiting{rollCall{need: n}} }),
 	} {
 		marks := frame.Must(election.Family.Mark(t.Context(), a, protocol.MarkOptions{Seeds: 5}))
+		hasLog := slices.ContainsFunc(marks.Marks, func(m protocol.Mark) bool { return m.Log != nil })
 		if !strings.Contains(marks.String(), want) || marks.Passed() != a.Timed ||
-			(marks.Counterexample() == nil) != (a.Timed || strings.Contains(want, "exercised")) {
+			hasLog == (a.Timed || strings.Contains(want, "exercised")) {
 			t.Errorf("got\n%v\nwant %q", marks, want)
 		}
 	}

@@ -1,5 +1,5 @@
-// Package logical computes the happens-before relation of a log, and implements Lamport, vector and hybrid logical
-// clocks.
+// Package logical computes the happens-before relation of a log, and the Lamport, vector and hybrid timestamps of its
+// events.
 //
 // The wall clocks of two machines differ, so timestamps cannot show which of two events depends on the other. The
 // structure of the log can. An event depends on the earlier events of its own process, a receipt depends on its send,
@@ -12,7 +12,6 @@
 // the events concurrent with it, and shortest causal paths. Compare events with the predicates HappenedBefore and
 // Concurrent; a three-way comparison could not express concurrency.
 //
-//   - [Closure] computes the same relation by plain transitive closure, as a reference for tests.
 //   - [Passages] lists the path of each message, including those that were lost or never arrived.
 //   - [CheckStamps] checks the logical timestamps recorded in a log against the relation.
 //
@@ -22,7 +21,7 @@
 //   - [Stamp] is a counter and a process, which give a total order consistent with happens-before.
 //   - [Vector] has a counter per process: a → b if and only if V(a) < V(b).
 //   - [Sparse] is a vector that omits the processes that it has never heard from.
-//   - [Hybrid] is a counter that stays close to the wall clock.
+//   - [HybridStamp] is a counter that stays close to the wall clock.
 //   - [Register] stores the versions of a value, with concurrent ones as siblings. It uses plain version vectors,
 //     dotted version vectors or causal histories.
 //

@@ -107,15 +107,9 @@ func ExampleLamport_Receive() {
 }
 
 // Two edits that know nothing of each other, and one that has seen both.
-func ExampleVectorClock() {
-	a, b := logical.NewVectorClock(0, 2), logical.NewVectorClock(1, 2)
-	editA, editB := a.Tick(), b.Tick()
+func ExampleVector() {
+	editA, editB, seen := logical.Vector{1, 0}, logical.Vector{0, 1}, logical.Vector{1, 2}
 	fmt.Println(editA, editB, "concurrent:", editA.Concurrent(editB))
-	seen, err := b.Receive(editA)
-	if err != nil {
-		fmt.Println(err)
-		return
-	}
 	fmt.Println(seen, "after both:", editA.HappenedBefore(seen) && editB.HappenedBefore(seen))
 	// Output:
 	// [1,0] [0,1] concurrent: true

@@ -69,7 +69,7 @@ func TestStampsAgainstClosure(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		c := logical.ClosureOf(o)
+		c := closureOf(o)
 		lamport, vectors, stamps := o.Lamport(), o.Vectors(), o.Stamps()
 		before, arbitrary, tied := int64(0), int64(0), int64(0)
 		for a := range log.Events {
@@ -178,7 +178,7 @@ func disagrees(r *rand.Rand, receive func(own, sent logical.Vector, self int) lo
 	if err != nil {
 		return false
 	}
-	c := logical.ClosureOf(o)
+	c := closureOf(o)
 	for a := range stamps {
 		for b := range stamps {
 			if stamps[a].HappenedBefore(stamps[b]) != c.HappenedBefore(a, b) {
@@ -244,7 +244,7 @@ func TestQueriesAgainstClosure(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		c := logical.ClosureOf(o)
+		c := closureOf(o)
 		for e := range log.Events {
 			past, future, beside := o.Past(e), o.Future(e), o.ConcurrentWith(e)
 			if got := len(past) + len(future) + len(beside) + 1; got != len(log.Events) {
@@ -394,38 +394,12 @@ func TestFrame(t *testing.T) {
 }
 
 func TestVectorsOfDifferentWidth(t *testing.T) {
-	c := logical.NewVectorClock(0, 2)
-	before := c.Value()
-	if _, err := c.Receive(logical.Vector{1, 2, 3}); err == nil || !strings.Contains(err.Error(), "[1,2,3] with 3 components; must have 2") {
-		t.Errorf("got %v", err)
-	}
-	if !c.Value().Equal(before) {
-		t.Error("a refused reading changed the clock")
-	}
-	for name, f := range map[string]func(){
-		"compare": func() { logical.Vector{1}.HappenedBefore(logical.Vector{1, 2}) },
-		"clock":   func() { logical.NewVectorClock(2, 2) },
-	} {
-		func() {
-			defer func() {
-				if r := recover(); r == nil || !strings.HasPrefix(fmt.Sprint(r), "logical: ") {
-					t.Errorf("%s: got %v, want a panic", name, r)
-				}
-			}()
-			f()
-		}()
-	}
-}
-
-// A clock's readings are copies: what a caller does with one changes no other.
-func TestVectorClockSharesNothing(t *testing.T) {
-	c := logical.NewVectorClock(1, 3)
-	first := c.Tick()
-	first[0] = 99
-	second, err := c.Receive(logical.Vector{5, 0, 0})
-	if err != nil || second.String() != "[5,2,0]" || c.Value().String() != "[5,2,0]" {
-		t.Errorf("got %v, %v", second, err)
-	}
+	defer func() {
+		if r := recover(); r == nil || !strings.HasPrefix(fmt.Sprint(r), "logical: ") {
+			t.Errorf("got %v, want a panic", r)
+		}
+	}()
+	logical.Vector{1}.HappenedBefore(logical.Vector{1, 2})
 }
 
 func FuzzParseVector(f *testing.F) {

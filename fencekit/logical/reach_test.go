@@ -57,7 +57,7 @@ func TestAnswersAgainstClosure(t *testing.T) {
 		if slices.ContainsFunc(o.Edges(), func(e logical.Edge) bool { return e.From > e.To }) {
 			back++
 		}
-		c := logical.ClosureOf(o)
+		c := closureOf(o)
 		checkAnswers(t, o, c)
 		o.Forget()
 		checkAnswers(t, o, c)
@@ -67,7 +67,7 @@ func TestAnswersAgainstClosure(t *testing.T) {
 	}
 }
 
-func checkAnswers(t *testing.T, o *logical.Order, c *logical.Closure) {
+func checkAnswers(t *testing.T, o *logical.Order, c closure) {
 	t.Helper()
 	n := len(o.Log().Events)
 	var pairs [][2]int
@@ -111,7 +111,7 @@ func checkAnswers(t *testing.T, o *logical.Order, c *logical.Closure) {
 				n += int(k)
 			}
 			return n
-		}(); sum != len(o.Past(e))+1 || !sparse[e].Equal(logical.SparseOf(v)) {
+		}(); sum != len(o.Past(e))+1 || !sparse[e].Equal(sparseOf(v)) {
 			t.Fatalf("event %d: vector %v and sparse %v, want %d events in it", e, v, sparse[e], len(o.Past(e))+1)
 		}
 	}

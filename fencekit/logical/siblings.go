@@ -149,11 +149,6 @@ func (r *DottedRegister) Sync(other Register) {
 	r.join(o.siblings)
 }
 
-// Dots returns the names of the siblings' writes, in the order of Read.
-func (r *DottedRegister) Dots() []Dot {
-	return sliceutil.Map(r.siblings, func(d dotted) Dot { return d.dot })
-}
-
 // HistoryRegister keeps the causal history of each sibling as a plain set of writes, which grows with every write. It
 // is what the other two are held to: its siblings are the values that are really concurrent. A context has a
 // component of 1 for each write.

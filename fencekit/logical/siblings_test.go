@@ -42,11 +42,9 @@ func ExampleDottedRegister() {
 		values, ctx := r.Put(y, "Michelle")
 		fmt.Println(values, ctx)
 	}
-	fmt.Println(dots.Dots())
 	// Output:
 	// [Bob Sue Rita Michelle] {1:4}
 	// [Rita Michelle] {1:4}
-	// [{1 3} {1 4}]
 }
 
 // family makes the replicas of one kind.

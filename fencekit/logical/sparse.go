@@ -28,17 +28,6 @@ func NewSparse(pairs ...Pair) Sparse {
 	return s
 }
 
-// SparseOf returns the stamp that has the components of a vector, by their index.
-func SparseOf(v Vector) Sparse {
-	var s Sparse
-	for i, n := range v {
-		if n > 0 {
-			s.pairs = append(s.pairs, Pair{i, n})
-		}
-	}
-	return s
-}
-
 // Pairs returns the components that are not 0, ascending by participant.
 func (s Sparse) Pairs() []Pair { return slices.Clone(s.pairs) }
 

@@ -36,7 +36,7 @@ func TestSparseIsVector(t *testing.T) {
 			if !o.Has(a) {
 				continue
 			}
-			if got := sparse[a].Vector(width); !got.Equal(vectors[a]) || !logical.SparseOf(vectors[a]).Equal(sparse[a]) {
+			if got := sparse[a].Vector(width); !got.Equal(vectors[a]) || !sparseOf(vectors[a]).Equal(sparse[a]) {
 				t.Fatalf("event %d: sparse %v, want %v", a, sparse[a], vectors[a])
 			}
 			for b := range vectors {
@@ -68,19 +68,16 @@ func TestSparseOfPairs(t *testing.T) {
 // they had the same readings throughout.
 func clocksAgree(r *rand.Rand, join func(own, sent logical.Sparse) logical.Sparse) bool {
 	const n = 4
-	var dense [n]*logical.VectorClock
+	var dense [n]vectorClock
 	var sparse [n]logical.Sparse
 	for i := range dense {
-		dense[i] = logical.NewVectorClock(i, n)
+		dense[i] = vectorClock{self: i, value: make(logical.Vector, n)}
 	}
 	for range 40 {
 		from, to := r.IntN(n), r.IntN(n)
-		sentDense := dense[from].Tick()
+		sentDense := dense[from].tick()
 		sparse[from] = sparse[from].Tick(from)
-		got, err := dense[to].Receive(sentDense)
-		if err != nil {
-			panic(err)
-		}
+		got := dense[to].receive(sentDense)
 		sparse[to] = join(sparse[to], sparse[from]).Tick(to)
 		if !sparse[to].Vector(n).Equal(got) {
 			return false
@@ -168,9 +165,7 @@ func TestSparseDoesNotChange(t *testing.T) {
 			t.Errorf("stamp %d: got %s, want %s", i, got, want)
 		}
 	}
-	v := logical.Vector{0, 3}
-	s := logical.SparseOf(v)
-	v[1] = 7
+	s := sparseOf(logical.Vector{0, 3})
 	if s.String() != "{1:3}" || s.Len() != 1 || !slices.Equal(s.Vector(1), logical.Vector{0}) || s.Named(nil) != "{1:3}" {
 		t.Errorf("got %v, want {1:3}", s)
 	}

@@ -3,6 +3,7 @@ package multicast_test
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -53,7 +54,8 @@ func TestWrongAlgorithmsFail(t *testing.T) {
 		multicast.Once: own(false, true, protocol.Duplicates),
 	} {
 		marks := frame.Must(multicast.Family.Mark(t.Context(), a, protocol.MarkOptions{Seeds: 5}))
-		if marks.Passed() || !strings.Contains(marks.String(), "FAIL  "+want) || marks.Counterexample() == nil {
+		hasLog := slices.ContainsFunc(marks.Marks, func(m protocol.Mark) bool { return m.Log != nil })
+		if marks.Passed() || !strings.Contains(marks.String(), "FAIL  "+want) || !hasLog {
 			t.Errorf("got\n%v\nwant it to fail %q", marks, want)
 		}
 	}

@@ -96,7 +96,7 @@ func TestWrongAlgorithmsFail(t *testing.T) {
 			t.Errorf("got\n%v\nwant it to fail %q", marks, want)
 		}
 		for _, m := range marks.Marks {
-			if v := mutex.Family.JudgeBy(m.Rule, marks.Counterexample(), true); m.Log == marks.Counterexample() && v.Outcome == audit.OK {
+			if m.Log != nil && mutex.Family.JudgeBy(m.Rule, m.Log, true).Outcome == audit.OK {
 				t.Errorf("%s: the counterexample does not show it", m.Rule)
 			}
 		}

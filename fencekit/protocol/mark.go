@@ -350,17 +350,6 @@ func (m *Marks) Passed() bool {
 	return !slices.ContainsFunc(m.Marks, func(x Mark) bool { return !x.Passed })
 }
 
-// Counterexample returns the log of a failed mark, or nil. Safety and liveness come before other rules, such as
-// fairness.
-func (m *Marks) Counterexample() *trace.Log {
-	for _, x := range m.bySeverity() {
-		if x.Log != nil {
-			return x.Log
-		}
-	}
-	return nil
-}
-
 // String returns one line per mark, failures first, followed by the algorithm's cost compared with the family's
 // algorithms.
 func (m *Marks) String() string {

@@ -38,7 +38,8 @@ func (f *Family) Steps(ctx context.Context, c sim.Config, rule string) (*steps.D
 	return d, nil
 }
 
-// Steps returns the run of [Marks.Counterexample] as a diagram, as [Family.Steps] does.
+// Steps returns the run of a failed mark as a diagram, as [Family.Steps] does. Safety and liveness come before other
+// rules, such as fairness.
 func (m *Marks) Steps(ctx context.Context) (*steps.Diagram, error) {
 	for _, x := range m.bySeverity() {
 		if x.Log != nil {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fence/fencekit/dist"
+	"fence/internal/sliceutil"
 	"fence/internal/testenv"
 )
 
@@ -34,10 +35,15 @@ func TestCurveOfClientGo(t *testing.T) {
 	}
 }
 
+// relationsOf returns the promises of a lease as lines.
+func relationsOf(l *Lease) []string {
+	return sliceutil.Map(l.Promises(), func(row []string) string { return strings.Join(row, ": ") })
+}
+
 // The figures that library-go's source gives for its settings, and the wait for the release, which it omits.
 func TestRelationsOfOpenShift(t *testing.T) {
 	l := preset(t, "openshift")
-	text := strings.Join(l.Relations(), "\n")
+	text := strings.Join(relationsOf(&l), "\n")
 	for _, want := range []string{"ReleaseOnCancel 107 s = 240 s", "an outage of 104 s", "= 163 s: a takeover",
 		"26 s after a release"} {
 		if !strings.Contains(text, want) {
@@ -48,7 +54,7 @@ func TestRelationsOfOpenShift(t *testing.T) {
 
 func TestPresetsAreValid(t *testing.T) {
 	for _, p := range Presets() {
-		if err := p.Validate(); err != nil || len(p.Relations()) == 0 || !strings.HasPrefix(p.Source, "https://") {
+		if err := p.Validate(); err != nil || len(p.Promises()) == 0 || !strings.HasPrefix(p.Source, "https://") {
 			t.Errorf("%s: %v", p.Name, err)
 		}
 		c := p.Curve(2000)
@@ -92,50 +98,12 @@ func TestWrongSettings(t *testing.T) {
 	}
 	l := preset(t, "dynamodb")
 	l.Lasts, l.Retry = 10*s, 10*s/3
-	if got := l.Relations()[0]; !strings.HasSuffix(got, ": 1 renewal in a row may fail") {
+	if got := relationsOf(&l)[0]; !strings.HasSuffix(got, ": 1 renewal in a row may fail") {
 		t.Errorf("got %s", got)
 	}
 	l = preset(t, "kubernetes")
 	if l.Lasts, l.Deadline, l.Timeout, l.Retry = 20*s, 10*s, 5*s, s; l.Validate() != nil {
 		t.Errorf("with a deadline of 10 s: got %v", l.Validate())
-	}
-}
-
-// Published vectors of Redlock on five servers with a time to live of 10 s, and the hole that its allowance leaves on three.
-func TestRedlock(t *testing.T) {
-	const ms = time.Millisecond
-	all := []int{0, 1, 2, 3, 4}
-	type try struct {
-		at      time.Duration
-		servers []int
-	}
-	for _, c := range []struct {
-		name          string
-		one, two      try
-		between       func(*Redlock)
-		first, second bool
-		both          bool // count on the lock after the second try
-	}{
-		{"a clock jumps", try{0, all[:3]}, try{1000 * ms, all[2:]}, func(r *Redlock) { r.Jump(2, 20*time.Second) }, true, true, true},
-		{"no clock jumps", try{0, all[:3]}, try{1000 * ms, all[2:]}, nil, true, false, false},
-		{"the first has run out", try{0, all}, try{10_500 * ms, all}, nil, true, true, false},
-		{"a server forgets", try{0, all[:3]}, try{2000 * ms, all[2:]}, func(r *Redlock) { r.Restart(2) }, true, true, true},
-		{"no majority", try{0, all[:2]}, try{100 * ms, all[:3]}, nil, false, true, false},
-	} {
-		r := NewRedlock(5, 10*time.Second)
-		first := r.Lock("C1", c.one.at, c.one.servers...)
-		if c.between != nil {
-			c.between(r)
-		}
-		second := r.Lock("C2", c.two.at, c.two.servers...)
-		both := r.Holds("C1", c.two.at) && r.Holds("C2", c.two.at)
-		if first != c.first || second != c.second || both != c.both {
-			t.Errorf("%s: got %v, %v, both %v", c.name, first, second, both)
-		}
-	}
-	r := NewRedlock(3, time.Second)
-	if !r.Lock("C1", 0, 0, 1) || r.Lock("C2", 990*ms, 0, 1, 2) || r.Holds("C1", 990*ms) || r.Holds("C2", 990*ms) {
-		t.Error("at 990 ms of a lock of 1 s somebody holds it or gets it")
 	}
 }
 

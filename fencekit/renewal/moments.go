@@ -318,7 +318,8 @@ func (c chances) quantile(share float64) time.Duration {
 // first. They are 0 for sections that outlast the lease by themselves.
 type Curve []time.Duration
 
-// Curve draws how long a pause must be, so many times. The lease must be valid.
+// Curve draws how long a pause must be, so many times. The lease must be valid. Other packages check
+// their simulations against it.
 func (l *Lease) Curve(n int) Curve {
 	needed := chancesOf(l.moments(n, l.lengths()), func(m *moment) (from, to time.Duration) { return max(0, l.needs(m)), never })
 	c := make(Curve, n)

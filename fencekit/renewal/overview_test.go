@@ -28,7 +28,8 @@ func TestOverview(t *testing.T) {
 	} {
 		l := preset(t, c.name)
 		c.change(&l)
-		says(t, strings.Join(l.Overview(), " "), c.want)
+		overview := l.takeoverTimes(l.typicalTakeover()) + ". " + strings.Join(l.survivedFaults(), " ")
+		says(t, overview, c.want)
 	}
 }
 

@@ -533,10 +533,9 @@ func TestTheLogIsEnoughForTheOrder(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		closure := logical.ClosureOf(r.Order)
 		for a := range l.Events {
 			for b := range l.Events {
-				if o.HappenedBefore(a, b) != closure.HappenedBefore(a, b) {
+				if o.HappenedBefore(a, b) != r.Order.HappenedBefore(a, b) {
 					t.Errorf("%s: #%d before #%d: got %v from the file", name, a, b, o.HappenedBefore(a, b))
 				}
 			}

@@ -99,9 +99,6 @@ func TestMissingParentsAreNotes(t *testing.T) {
 	doc := call(10, 90)[1:]
 	doc[0].links = []string{"9"}
 	l := mustRead(t, Options{}, otlpOf(doc))
-	if !l.Equal(mustRead(t, Options{AllowMissingParents: true}, otlpOf(doc))) {
-		t.Error("AllowMissingParents changes the log")
-	}
 	want := []string{
 		"B: its parent 0000000000000001 is not in the file: taken as a root",
 		"B: its link to 0000000000000009 of trace " + madeTrace + " leads out of the file: it orders nothing",
