@@ -284,6 +284,9 @@ func TestMemoryDoesNotGrowWithTheRuns(t *testing.T) {
 	}})
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	SweepFamily(&f, "algorithm=plain", "n=1", "lead=1s", "renew=1s,2s", "runs=1500")
+	if early == 0 || late == 0 {
+		t.Fatalf("the probe missed a run: it measured %d and %d bytes", early, late)
+	}
 	if late > early+200_000 { // less than 150 bytes a seed
 		t.Errorf("the heap grew from %d to %d bytes", early, late)
 	}

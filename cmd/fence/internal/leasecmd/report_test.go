@@ -188,7 +188,7 @@ func TestReportOverAnEarlierOne(t *testing.T) {
 func TestParagraphsFollowTheFigures(t *testing.T) {
 	testenv.Slow(t)
 	if testenv.Short() {
-		return // the figures are those of all trials
+		t.Skip("needs the default number of trials; set FENCE_TESTS=normal")
 	}
 	first := ReportFiles(t)
 	t.Chdir(t.TempDir())
@@ -212,10 +212,10 @@ func TestParagraphsFollowTheFigures(t *testing.T) {
 // What the page says about margins and about the published text is counted here again, from the rows of the JSON.
 func TestParagraphsAboutMargins(t *testing.T) {
 	testenv.Slow(t)
-	written := ReportFiles(t)
 	if testenv.Short() {
-		return // the figures are those of all trials
+		t.Skip("needs the default number of trials; set FENCE_TESTS=normal")
 	}
+	written := ReportFiles(t)
 	page := strings.ReplaceAll(written["report.md"], "\n", " ")
 	rows := map[string][]map[string]any{}
 	for _, name := range []string{"drift", "steps", "delay", "sources", "published"} {
