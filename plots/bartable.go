@@ -45,7 +45,7 @@ type barRow struct {
 }
 
 type barCell struct {
-	dotValue
+	barValue
 	series string
 	remark string // follows a zero, or is written in the bar if it fits
 }
@@ -72,7 +72,7 @@ func (b barTable) mixesZeros() bool {
 }
 
 // number formats the value of a cell.
-func (b barTable) number(v dotValue) string {
+func (b barTable) number(v barValue) string {
 	if v.isExactZero() && b.mixesZeros() {
 		return "0*"
 	}
@@ -134,7 +134,7 @@ func (b barTable) layout(p *canvas.Renderer, width vg.Length) *barLayout {
 		}
 		for i, c := range row.cells {
 			l.largest[i] = max(l.largest[i], c.reach())
-			l.numbers[i] = max(l.numbers[i], p.Bold(em, p.Ink).Width(b.number(c.dotValue))+0.4*em)
+			l.numbers[i] = max(l.numbers[i], p.Bold(em, p.Ink).Width(b.number(c.barValue))+0.4*em)
 		}
 	}
 	l.names = min(l.names, 0.45*width)
@@ -252,7 +252,7 @@ func (l *barLayout) block(panel barPanel, block []int) (rows []chart.Row) {
 func (l *barLayout) drawCell(s chart.Strip, c barCell, x vg.Length) {
 	p, col, pad := l.p, l.inks[c.series], 0.4*l.p.LabelSize
 	s.Upright(x, canvas.Mix(p.Background, p.Muted, 0.6), p.Hair)
-	number := l.number(c.dotValue)
+	number := l.number(c.barValue)
 	if c.reach() == 0 {
 		muted := p.TextStyle(p.LabelSize, p.Muted)
 		if c.remark != "" {
@@ -351,32 +351,23 @@ func (b barTable) alt() string {
 func (b barTable) spell(c barCell) string {
 	words := c.spelled()
 	if b.totals && c.there {
-		words = strings.TrimSpace(total(c.mean) + " " + totalInterval(c.dotValue))
+		words = strings.TrimSpace(total(c.mean) + " " + totalInterval(c.barValue))
 	}
 	return words
 }
 
 // totalInterval returns the interval of a count in parentheses, or "" if it has none.
-func totalInterval(v dotValue) string {
+func totalInterval(v barValue) string {
 	if !v.limited() {
 		return ""
 	}
 	return "(" + total(v.low) + " to " + total(v.high) + ")"
 }
 
-// rowsBody is the body of a figure without axes.
-type rowsBody struct {
-	chart.Rows
-	// onAxes shows the same frame on axes, for Figure.With. It may be nil.
-	onAxes *Figure
-	// caption and alt are as generated, to detect edits.
-	caption, alt string
-}
-
 // rowsFigure returns a figure without axes. Its footer is its caption without the subject.
-func rowsFigure(rows chart.Rows, p captions.Parts, title, subject, marks, alt string, onAxes *Figure) *Figure {
+func rowsFigure(rows chart.Rows, p captions.Parts, title, subject, marks, alt string) *Figure {
 	caption := captionWith(p, subject, marks)
-	f := newFigure(rowsBody{Rows: rows, onAxes: onAxes, caption: caption, alt: alt})
+	f := newFigure(rows)
 	f.Title, f.Caption, f.Alt = title, caption, alt
 	f.setFooter(p, marks)
 	return f
@@ -386,20 +377,4 @@ func rowsFigure(rows chart.Rows, p captions.Parts, title, subject, marks, alt st
 func (b *barTable) subject() string {
 	counts := sliceutil.Map(b.panels, func(p barPanel) string { return p.what })
 	return cmp.Or(b.subtitle, textutil.Join(counts, "and"))
-}
-
-// with implements Figure.With.
-func (b rowsBody) with(f *Figure, finish Finish) (*Figure, error) {
-	out := *f
-	if finish.isZero() {
-		return &out, nil
-	}
-	out.body, out.notes, out.caveats = b.onAxes.body, nil, nil
-	if f.Caption == b.caption {
-		out.Caption = b.onAxes.Caption
-	}
-	if f.Alt == b.alt {
-		out.Alt = b.onAxes.Alt
-	}
-	return out.With(finish)
 }

@@ -64,10 +64,10 @@ func (t *table) damage() []string {
 }
 
 // totals returns the sums of a counter over the trials, with their intervals for the same number of trials.
-func (t *table) totals(name string) []dotValue {
+func (t *table) totals(name string) []barValue {
 	values, trials, sums := t.counter(name).values, t.numbers("trials"), t.numbers(name)
 	for i := range min(len(values), len(trials), len(sums)) {
-		values[i] = dotValue{sums[i], values[i].low * trials[i], values[i].high * trials[i], true}
+		values[i] = barValue{sums[i], values[i].low * trials[i], values[i].high * trials[i], true}
 	}
 	return values
 }

@@ -65,7 +65,7 @@ func (o Drift) Figure(f frame.Frame) (*Figure, error) {
 	b.panels = []barPanel{panel}
 	note := sentences(fast, b.intervalNote(t.intervalOf("sent_over")))
 	title := cmp.Or(o.Title, "Which clock errors a margin absorbs")
-	return rowsFigure(b.body, captions.Of(f), title, b.subject()+", by clock error and margin", note, b.alt(), nil), nil
+	return rowsFigure(b.body, captions.Of(f), title, b.subject()+", by clock error and margin", note, b.alt()), nil
 }
 
 // clockWords returns the name of a clock, and the size of its error.
@@ -112,7 +112,7 @@ func (o Drift) stepWords() (name, detail string) {
 }
 
 // marginPair returns the bars of one clock at its smallest and its largest margin.
-func marginPair(name, detail string, rows []int, margins []float64, passed []dotValue) []barRow {
+func marginPair(name, detail string, rows []int, margins []float64, passed []barValue) []barRow {
 	clock := "If the clock is " + name
 	if strings.HasPrefix(name, "steps") {
 		clock = "If the clock " + name
@@ -123,7 +123,7 @@ func marginPair(name, detail string, rows []int, margins []float64, passed []dot
 		if margins[row] == 0 {
 			margin, when = "none", clock+" and there is no margin"
 		}
-		return barRow{aside: margin, condition: when, cells: []barCell{{dotValue: passed[row], series: "check"}}}
+		return barRow{aside: margin, condition: when, cells: []barCell{{barValue: passed[row], series: "check"}}}
 	}
 	first, last := bar(rows[0]), bar(rows[len(rows)-1])
 	first.name, first.strong, first.ruled = name, true, true

@@ -23,7 +23,7 @@ type fateBars struct {
 
 type fateBar struct {
 	posture string
-	damage  dotValue
+	damage  barValue
 	parts   [numWriteParts]float64
 }
 

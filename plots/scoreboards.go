@@ -16,7 +16,7 @@ import (
 // Counters, or if updates are lost, it draws a panel of bars for each counter instead. The zero value suits such a
 // frame.
 //
-// The figure has no axes. With any setting, [Figure.With] shows the means per trial as dots on an axis.
+// The figure has no axes, so [Figure.With] does not apply. For scales, limits, lines or notes, draw a [Bars].
 type Postures struct {
 	// By is the column that names the bars, in order of first appearance. Default posture.
 	By string
@@ -38,7 +38,7 @@ type Postures struct {
 // postures to distinguish.
 func (o Postures) Figure(f frame.Frame) (*Figure, error) {
 	t := tableOf("postures", f)
-	c := groupChart{t: t, by: cmp.Or(o.By, postureColumn), counters: o.Counters, onAxes: t.scores(),
+	c := groupChart{t: t, by: cmp.Or(o.By, postureColumn), counters: o.Counters,
 		usual: append(t.damage(), "unlocked_applied", "refused", "aborted"),
 		title: cmp.Or(o.Title, "What each posture lets through, and what it stops")}
 	figure, err := c.figure()
@@ -49,24 +49,13 @@ func (o Postures) Figure(f frame.Frame) (*Figure, error) {
 	if bars == nil {
 		return figure, nil
 	}
-	note, onAxes := bars.note(t.intervalOf(c.usual...)), figure.body.(rowsBody).onAxes
-	return rowsFigure(bars.body, captions.Of(f), c.title, bars.subtitle+", by protection", note, bars.alt(), onAxes),
-		t.err()
-}
-
-// scores are the counters that a comparison on axes shows by default.
-func (t *table) scores() []string {
-	names := []string{"work_destroyed"}
-	if slices.Contains(t.damage(), "newer_overwritten") {
-		names = append(names, "newer_overwritten")
-	}
-	return slices.Concat(names, []string{"unlocked_applied", "refused", "aborted"},
-		sliceutil.Where([]string{"same_token", "released_stranger", "lost_updates"}, t.hasAny))
+	note := bars.note(t.intervalOf(c.usual...))
+	return rowsFigure(bars.body, captions.Of(f), c.title, bars.subtitle+", by protection", note, bars.alt()), t.err()
 }
 
 // Sources draws a frame of fencekit.Sources: what each source of failure does on its own, under each posture. It has a
 // panel for each counter, a row for each source and a column of bars for each posture, all on one linear scale. The
-// zero value suits such a frame. [Figure.With] works as for [Postures].
+// zero value suits such a frame.
 type Sources struct {
 	// Group and By are the columns that name the rows and the columns. Default sources and posture.
 	Group, By string
@@ -80,7 +69,7 @@ type Sources struct {
 func (o Sources) Figure(f frame.Frame) (*Figure, error) {
 	t := tableOf("sources", f)
 	c := groupChart{t: t, group: cmp.Or(o.Group, "sources"), by: cmp.Or(o.By, postureColumn), counters: o.Counters,
-		usual: append(t.damage(), "unlocked_applied"), onAxes: []string{"unlocked_applied", "work_destroyed"},
+		usual: append(t.damage(), "unlocked_applied"),
 		title: cmp.Or(o.Title, "Sources of failure, one at a time")}
 	if c.group == "sources" {
 		c.arrange = arrangeSources
@@ -134,9 +123,8 @@ func (o Failover) Figure(f frame.Frame) (*Figure, error) {
 	t := tableOf("failover", f)
 	lost := sliceutil.Where([]string{"lost_updates"}, t.hasAny)
 	c := groupChart{t: t, group: cmp.Or(o.Group, "failover"), by: cmp.Or(o.By, postureColumn), counters: o.Counters,
-		usual:  slices.Concat([]string{"newer_overwritten"}, lost, []string{"refused_live"}),
-		onAxes: []string{"same_token", "newer_overwritten", "refused_live", "released_stranger"},
-		title:  cmp.Or(o.Title, "Failover of the lock service")}
+		usual: slices.Concat([]string{"newer_overwritten"}, lost, []string{"refused_live"}),
+		title: cmp.Or(o.Title, "Failover of the lock service")}
 	if c.group == "failover" {
 		c.arrange = arrangeFailovers
 	}
@@ -165,7 +153,6 @@ type groupChart struct {
 	group, by string
 	counters  []string // the user's choice
 	usual     []string // the default, as totals
-	onAxes    []string // the default of Figure.With
 	title     string
 	// arrange renames and orders the rows, and returns a note on them. It may be nil.
 	arrange func(*barTable) (note string)
@@ -175,8 +162,6 @@ func (o groupChart) figure() (*Figure, error) {
 	t, names := o.t, o.counters
 	if len(names) == 0 {
 		names = o.usual
-	} else {
-		o.onAxes = names
 	}
 	of, series := t.seriesBy(o.by)
 	groups := make([]string, len(of))
@@ -205,14 +190,13 @@ func (o groupChart) figure() (*Figure, error) {
 		rowNote = o.arrange(&b)
 	}
 	note := sentences(rowNote, o.omittedDamage(names, of), b.intervalNote(t.intervalOf(names...)))
-	onAxes, _ := o.dots(groups, series, rows) // nil if the frame lacks a counter that only the axes would show
 	words := func(column string) string { return inWords(t.f, column) }
 	subject := b.subject() + ", by " + textutil.Join(sliceutil.Map(nonEmpty(o.group, []string{o.by}), words), "and")
-	return rowsFigure(b.body, captions.Of(t.f), o.title, subject, note, b.alt(), onAxes), nil
+	return rowsFigure(b.body, captions.Of(t.f), o.title, subject, note, b.alt()), nil
 }
 
 // fill adds the panels to a table.
-func (o groupChart) fill(b *barTable, names []string, panels []dotPanel, series []string) {
+func (o groupChart) fill(b *barTable, names []string, panels []counterPanel, series []string) {
 	if o.group != "" {
 		b.columns = series
 	}
@@ -221,8 +205,8 @@ func (o groupChart) fill(b *barTable, names []string, panels []dotPanel, series 
 		out := barPanel{lead: words.lead, what: words.what}
 		for _, g := range panel.groups {
 			row := barRow{name: g.label}
-			for k, v := range g.dots {
-				row.cells = append(row.cells, barCell{dotValue: v, series: series[k]})
+			for k, v := range g.values {
+				row.cells = append(row.cells, barCell{barValue: v, series: series[k]})
 			}
 			out.rows = append(out.rows, row)
 		}

@@ -22,9 +22,6 @@ func init() {
 		drawn{"drift", clockErrors}, drawn{"trials", damageByTrial},
 		drawn{"postures-six", func() (*plots.Figure, error) {
 			return plots.Postures{}.Figure(comparison(allWithMargin))
-		}},
-		drawn{"postures-dots", func() (*plots.Figure, error) {
-			return frame.Must(scoreboard()).With(plots.Finish{X: plots.Axis{Log: true}})
 		}})
 }
 

@@ -60,7 +60,7 @@ func (o Trials) Figure(f frame.Frame) (*Figure, error) {
 		d.counts[slices.Index(postures, of[row])][bin]++
 	}
 	subject := "Histogram of the " + d.words.what + " in a trial, by posture"
-	return rowsFigure(d.body, captions.Of(f), cmp.Or(o.Title, d.title()), subject, "", d.alt(), nil), nil
+	return rowsFigure(d.body, captions.Of(f), cmp.Or(o.Title, d.title()), subject, "", d.alt()), nil
 }
 
 // countBins returns bins of a round width that cover a range of counts. Zero has a bin of its own.

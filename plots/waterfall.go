@@ -33,7 +33,7 @@ func Waterfall(l *trace.Log) (*Figure, error) {
 	}
 	w := newWaterfall(all)
 	f := rowsFigure(w.body, captions.Parts{}, waterfallTitle(l.Header, all), "The spans of the trace over time",
-		w.note(l.Header, len(all)), w.alt(), nil)
+		w.note(l.Header, len(all)), w.alt())
 	f.Origin = originOf(l.Header)
 	return f, nil
 }

@@ -111,15 +111,9 @@ func drawPostureRates(rates []postureRate, source frame.Column, caption string) 
 	f = f.WithCaption(caption)
 
 	const title = "What each posture lets through" + ifTailsHold
-	draw := plots.Sources{Group: "counter", Counters: []string{"rate"}, Title: title}.Figure
-	finish := plots.Finish{X: plots.Axis{Log: true}}
-	if slices.ContainsFunc(estimates.Floats(), math.IsNaN) { // dots have no mark for limits without an estimate
-		draw = plots.Bars{X: "counter", Y: "rate", By: []string{"posture"}, Title: title}.Figure
-		finish = plots.Finish{Y: plots.Axis{Log: true}}
-	}
-	figure, err := draw(f)
+	figure, err := plots.Bars{X: "counter", Y: "rate", By: []string{"posture"}, Title: title}.Figure(f)
 	if err != nil {
 		return nil, err
 	}
-	return figure.With(finish)
+	return figure.With(plots.Finish{Y: plots.Axis{Log: true}})
 }

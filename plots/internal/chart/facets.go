@@ -35,8 +35,6 @@ type Facets struct {
 	RowName string
 	// MinWidth is the width below which panels wrap, in label sizes. 0 means 8.
 	MinWidth vg.Length
-	// Names gives each panel its own names on the y axis. It may be nil.
-	Names [][]string
 	// States is the number of copies of the grid in a figure with sliders, and 0 in any other. The chart draws only one
 	// copy. The numbers of the panels continue from each copy to the next.
 	States int
@@ -100,19 +98,13 @@ func (c *Chart) newFacetGrid(p *canvas.Renderer, size vg.Point) *facetGrid {
 	g.small = &small
 	for i := range n {
 		panel := *c
-		if c.Facets.Names != nil {
-			panel.Y.Names = c.Facets.Names[i]
-		}
 		pl := panel.facetPlot(g.small, width, i)
 		pl.X.Label.Text, pl.Y.Label.Text = "", ""
 		pl.X.Tick.Length, pl.Y.Tick.Length = 0.7*pl.X.Tick.Length, 0.7*pl.Y.Tick.Length
 		pl.hideX = i+g.columns < n
-		pl.hideY = i%g.columns > 0 && c.Facets.Names == nil
+		pl.hideY = i%g.columns > 0
 		pl.tickGap = 0.6 * p.TickSize
 		pl.nameWidth = 0.36 * width
-		if c.Facets.Names != nil {
-			pl.nameWidth /= vg.Length(g.columns)
-		}
 		g.plots = append(g.plots, pl)
 	}
 	return g
@@ -146,9 +138,6 @@ func (g *facetGrid) layOut(area vg.Rectangle) facetLayout {
 			X: axes.marks + min(2.4*g.air, 0.7*g.p.LabelSize),
 			Y: max(2.4*g.air, 0.6*g.p.LabelSize) + strip,
 		})
-		if g.Facets.Names != nil { // each panel has its own y tick labels
-			gap.X += axes.inset.X
-		}
 		if g.Facets.Rows == nil || g.Facets.Letters != nil { // each panel has its own heading
 			gap.Y += above
 		}
@@ -252,25 +241,15 @@ func (g *facetGrid) cased(heading string, inWords bool) string {
 	return textutil.Capitalize(heading)
 }
 
-// weights returns the relative heights of the rows.
-func (g *facetGrid) weights() []vg.Length {
-	weights := slices.Repeat([]vg.Length{1}, g.rows)
-	for i, names := range g.Facets.Names {
-		weights[i/g.columns] = max(weights[i/g.columns], vg.Length(len(names)))
-	}
-	return weights
-}
-
 // divide splits an area into the data areas of the panels.
 func (g *facetGrid) divide(area vg.Rectangle, gap vg.Point) (cells []vg.Rectangle) {
-	weights := g.weights()
 	width := max(1, (area.Size().X-vg.Length(g.columns-1)*gap.X)/vg.Length(g.columns))
-	unit := max(1, (area.Size().Y-vg.Length(g.rows-1)*gap.Y)/sliceutil.Sum(weights))
+	height := max(1, (area.Size().Y-vg.Length(g.rows-1)*gap.Y)/vg.Length(g.rows))
 	for i := range g.plots {
 		row, column := i/g.columns, i%g.columns
 		left := area.Min.X + vg.Length(column)*(width+gap.X)
-		top := area.Max.Y - unit*sliceutil.Sum(weights[:row]) - vg.Length(row)*gap.Y
-		cells = append(cells, canvas.Rect(left, top-unit*weights[row], left+width, top))
+		top := area.Max.Y - height*vg.Length(row) - vg.Length(row)*gap.Y
+		cells = append(cells, canvas.Rect(left, top-height, left+width, top))
 	}
 	return cells
 }
@@ -311,7 +290,7 @@ func (c *Chart) facetsHeight(p *canvas.Renderer, width vg.Length) vg.Length {
 		cell := l.cells[row*g.columns].Size()
 		natural := max(panelHeight*p.LabelSize, 12*p.LabelSize/vg.Length(g.rows), min(0.8*cell.X, 0.3*width))
 		if c.RowHeight != nil {
-			cells := max(g.weights()[row], vg.Length(g.plots[row*g.columns].chart.Y.cellCount()))
+			cells := max(1, vg.Length(g.plots[row*g.columns].chart.Y.cellCount()))
 			natural = max(cells*c.RowHeight(g.small, 1.2*cell.X), 4*p.LabelSize)
 		}
 		natural = max(natural, g.plots[row*g.columns].namesHeight())

@@ -8,38 +8,68 @@ import (
 
 	"fence/internal/colname"
 	"fence/internal/sliceutil"
-	"fence/internal/textutil"
 	"fence/plots/internal/canvas"
-	"fence/plots/internal/chart"
 	"fence/plots/internal/numfmt"
 )
 
-// dotCounter is a column of means, with their intervals.
-type dotCounter struct {
-	name, label  string
-	values       []dotValue // by row
-	unit, method string
-	perTrial     bool // the values are means per trial, so they can share an axis with others
+// counterColumn is a column of means, with their intervals.
+type counterColumn struct {
+	name, label string
+	values      []barValue // by row
+	unit        string
+	perTrial    bool // the values are means per trial, so they can share an axis with others
+}
+
+// A counterPanel has the values of one counter.
+type counterPanel struct {
+	groups []counterGroup
+}
+
+type counterGroup struct {
+	label  string
+	values []barValue // one for each series
+}
+
+// A barValue is a mean and its limits, which are NaN if it has none. The zero value stands for a missing row.
+type barValue struct {
+	mean, low, high float64
+	there           bool
+}
+
+// end returns where the bar and its interval end.
+func (v barValue) end() float64 {
+	if math.IsNaN(v.high) {
+		return v.mean
+	}
+	return max(v.mean, v.high)
+}
+
+// text returns the number beside a bar.
+func (v barValue) text() string {
+	if !v.there {
+		return "–"
+	}
+	return numfmt.Compact(v.mean)
 }
 
 const perTrial = "_per_trial"
 
 // counter reads the mean per trial of a counter if the frame has such a column, and otherwise the column itself. A sum
 // over trials without an interval is divided by the column trials.
-func (t *table) counter(name string) dotCounter {
+func (t *table) counter(name string) counterColumn {
 	column := name
 	if t.f.Has(name + perTrial) {
 		column = name + perTrial
 	}
 	label := inWords(t.f, strings.TrimSuffix(name, perTrial))
-	c := dotCounter{name: name, label: label, values: sliceutil.Map(t.raw(column), func(v float64) dotValue {
-		return dotValue{v, math.NaN(), math.NaN(), true}
+	c := counterColumn{name: name, label: label, values: sliceutil.Map(t.raw(column), func(v float64) barValue {
+		return barValue{v, math.NaN(), math.NaN(), true}
 	})}
 	if c.values == nil {
 		return c
 	}
 	col, _ := t.f.Column(column) // it was read
-	c.unit, c.method = canvas.Literal(colname.Stated(col.Meta.Unit)), canvas.Literal(col.Meta.Method)
+	c.unit = canvas.Literal(colname.Stated(col.Meta.Unit))
 	c.perTrial = strings.HasSuffix(column, perTrial)
 	switch {
 	case t.f.Has(column+"_low") && t.f.Has(column+"_high"):
@@ -51,7 +81,7 @@ func (t *table) counter(name string) dotCounter {
 		for i, n := range t.numbers("trials") {
 			c.values[i].mean /= n
 		}
-		c.unit, c.method = strings.TrimSpace(c.unit+" per trial"), ""
+		c.unit = strings.TrimSpace(c.unit + " per trial")
 		c.perTrial = true
 	}
 	t.countable(column, c.values)
@@ -59,7 +89,7 @@ func (t *table) counter(name string) dotCounter {
 }
 
 // countable checks that means are finite, not negative and within their limits.
-func (t *table) countable(column string, values []dotValue) {
+func (t *table) countable(column string, values []barValue) {
 	for i, v := range values {
 		switch {
 		case math.IsNaN(v.mean) || math.IsInf(v.mean, 0):
@@ -77,7 +107,7 @@ func (t *table) countable(column string, values []dotValue) {
 }
 
 // counters reads several, which must have one unit, and returns what the axis says.
-func (t *table) counters(names []string) (counters []dotCounter, unit string) {
+func (t *table) counters(names []string) (counters []counterColumn, unit string) {
 	for i, name := range names {
 		if slices.Contains(names[:i], name) {
 			t.fail("counter %q is listed twice", name)
@@ -106,7 +136,7 @@ func (t *table) counters(names []string) (counters []dotCounter, unit string) {
 	return counters, unit
 }
 
-// seriesBy reads the column that distinguishes the dots of a group.
+// seriesBy reads the column that distinguishes the bars of a group.
 func (t *table) seriesBy(column string) (of, names []string) {
 	of = t.valueNames(column)
 	names = sliceutil.Distinct(of)
@@ -142,19 +172,19 @@ func keyText(keys []string, values [2]string) string {
 	return strings.Join(parts, ", ")
 }
 
-// panelsOf returns a panel for each counter, with a dot for each series in each group.
-func panelsOf(counters []dotCounter, groups, series []string, at map[[2]string]int) []dotPanel {
-	var panels []dotPanel
+// panelsOf returns a panel for each counter, with a value for each series in each group.
+func panelsOf(counters []counterColumn, groups, series []string, at map[[2]string]int) []counterPanel {
+	var panels []counterPanel
 	for _, c := range counters {
-		panel := dotPanel{title: c.label}
+		var panel counterPanel
 		for _, group := range groups {
-			g := dotGroup{label: group}
+			g := counterGroup{label: group}
 			for _, name := range series {
-				v := dotValue{}
+				v := barValue{}
 				if row, ok := at[[2]string{group, name}]; ok {
 					v = c.values[row]
 				}
-				g.dots = append(g.dots, v)
+				g.values = append(g.values, v)
 			}
 			panel.groups = append(panel.groups, g)
 		}
@@ -163,103 +193,16 @@ func panelsOf(counters []dotCounter, groups, series []string, at map[[2]string]i
 	return panels
 }
 
-// turn makes panels of one group each the groups of one panel, and returns their names.
-func (b *dotChart) turn() (names []string) {
-	var one dotPanel
-	for _, panel := range b.panels {
-		names = append(names, panel.title)
-		one.groups = append(one.groups, dotGroup{panel.title, panel.groups[0].dots})
-	}
-	b.panels = []dotPanel{one}
-	return names
-}
-
-// lead lists the values of the worst group, which is destroyed work if the chart has it.
-func (b dotChart) lead() string {
-	text := ""
-	for _, panel := range b.panels {
-		g := panel.groups[len(panel.groups)-1]
-		if panel.title == "" { // its groups are counters, the worst first
-			g = panel.groups[0]
-		}
-		for _, other := range panel.groups {
-			if other.label == inLease("work_destroyed") {
-				g = other
-			}
-		}
-		if text != "" && panel.title != inLease("work_destroyed") {
-			continue
-		}
-		var values []string
-		for i, v := range g.dots {
-			values = append(values, v.text()+" under "+b.series[i])
-		}
-		text = forName(joinNames(panel.title, g.label)) + "the value is " + textutil.Join(values, "and")
-	}
-	return text
-}
-
-// whiskerSentences says what the whiskers of a chart of counters are.
-func whiskerSentences(counters []dotCounter, dots dotChart, axis chart.Axis) string {
-	method, without := "", []string{}
-	for _, c := range counters {
-		if !slices.ContainsFunc(c.values, dotValue.limited) {
-			without = append(without, c.label)
-		} else if method == "" && c.method != "" {
-			method = c.method
-		}
-	}
-	if method != "" {
-		method = "The whiskers are computed as follows: " + method
-	}
-	lacking := ""
-	if len(without) > 0 && len(without) < len(counters) {
-		lacking = "These have no whiskers: " + strings.Join(without, ", ")
-	}
-	lows := sliceutil.Map(sliceutil.Where(dots.values(), dotValue.limited), func(v dotValue) float64 { return v.low })
-	return sentences(method, lacking, openSentence(axis, lows))
-}
-
 // limited says whether a value has an interval.
-func (v dotValue) limited() bool {
+func (v barValue) limited() bool {
 	return v.there && !math.IsNaN(v.low) && !math.IsNaN(v.high) && !v.isExactZero()
 }
 
 // isExactZero reports whether a value is 0 by construction.
-func (v dotValue) isExactZero() bool { return v.there && v.mean == 0 && v.low == 0 && v.high == 0 }
-
-// what names the dots at the head of a description.
-func (b dotChart) what() string {
-	if slices.ContainsFunc(b.values(), dotValue.limited) {
-		return "Dots with intervals"
-	}
-	return "Dots"
-}
-
-// values returns all that are there, and a place for each that is not.
-func (b dotChart) values() (all []dotValue) {
-	for _, panel := range b.panels {
-		for _, g := range panel.groups {
-			all = append(all, g.dots...)
-		}
-	}
-	return all
-}
-
-// values writes every value of a panel as a sentence.
-func (panel dotPanel) values(series []string) string {
-	var parts []string
-	for _, g := range panel.groups {
-		for i, v := range g.dots {
-			parts = append(parts, forName(joinNames(panel.title, g.label))+"the value is "+v.spelled()+" under "+
-				series[i])
-		}
-	}
-	return sentences(parts...)
-}
+func (v barValue) isExactZero() bool { return v.there && v.mean == 0 && v.low == 0 && v.high == 0 }
 
 // spelled writes a value with its interval; of what was not seen, with what it may still be.
-func (v dotValue) spelled() string {
+func (v barValue) spelled() string {
 	switch {
 	case !v.there:
 		return "missing"
