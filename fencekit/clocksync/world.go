@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/internal/sliceutil"
+	"fence/internal/usererr"
 )
 
 var knobs = []protocol.Knob{
@@ -96,7 +97,8 @@ func paramsOf(s protocol.Setting) (*params, error) {
 	p.internal, errs[2] = s.Dist("internal")
 	check := func(holds bool, knob, format string, args ...any) {
 		if !holds {
-			errs = append(errs, fmt.Errorf("%s = %s: must be %s", knob, s.Text(knob), fmt.Sprintf(format, args...)))
+			allowed := fmt.Sprintf(format, args...)
+			errs = append(errs, usererr.Parameter(knob).Errorf("%s: must be %s", s.Text(knob), allowed))
 		}
 	}
 	for _, r := range ranges {

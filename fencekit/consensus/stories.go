@@ -6,6 +6,7 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/internal/sliceutil"
+	"fence/internal/usererr"
 )
 
 const storyNames = "majority, minority, leader-change, timed-out, failover or figure-8"
@@ -39,7 +40,7 @@ func story(s protocol.Setting) (map[string]string, error) {
 		knobs["requests"], knobs["every"], knobs["timeout"] = "2", "300ms", "1h"
 		knobs["campaigns"], knobs["fault"] = figure8(n)
 	default:
-		return nil, fmt.Errorf("story = %q: must be %s", name, storyNames)
+		return nil, usererr.Parameter("story").Errorf("%q: must be %s", name, storyNames)
 	}
 	return knobs, nil
 }

@@ -1,13 +1,12 @@
 package coordination
 
 import (
-	"fmt"
-
 	"fence/fencekit/consensus"
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/unmodified"
+	"fence/internal/usererr"
 )
 
 // Family is the family of ways to coordinate sites that take orders.
@@ -70,7 +69,7 @@ func sites(newSeller func(s protocol.Setting, i int, at *site) seller,
 	return func(s protocol.Setting) ([]sim.Node, error) {
 		workload := s.Text("workload")
 		if workload != "seats" && workload != "likes" {
-			return nil, fmt.Errorf("workload = %q: must be seats or likes", workload)
+			return nil, usererr.Parameter("workload").Errorf("%q: must be seats or likes", workload)
 		}
 		orders, err := drawOrders(s)
 		if err != nil {

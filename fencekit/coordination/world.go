@@ -7,6 +7,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
+	"fence/internal/usererr"
 )
 
 const (
@@ -47,7 +48,7 @@ func drawOrders(s protocol.Setting) ([][]order, error) {
 		return make([][]order, s.N), nil
 	}
 	if n := s.Float("orders"); n < 1 || n > mostOrders {
-		return nil, fmt.Errorf("orders = %s: must be from 1 to %d", s.Text("orders"), mostOrders)
+		return nil, usererr.Parameter("orders").Errorf("%s: must be from 1 to %d", s.Text("orders"), mostOrders)
 	}
 	all, random, n := make([][]order, s.N), dist.NewStream(s.Seed, "orders"), s.Int("orders")
 	for p := range end {
@@ -71,7 +72,7 @@ func network(s protocol.Setting) ([]sim.Rule, error) {
 		return nil, err
 	}
 	if s.Float("stalls") > 1 {
-		return nil, fmt.Errorf("stalls = %s: must be from 0 to 1", s.Text("stalls"))
+		return nil, usererr.Parameter("stalls").Errorf("%s: must be from 0 to 1", s.Text("stalls"))
 	}
 	if s.Lesson != nil {
 		return []sim.Rule{sim.Delay(delay)}, nil

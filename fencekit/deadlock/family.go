@@ -1,7 +1,6 @@
 package deadlock
 
 import (
-	"fmt"
 	"time"
 
 	"fence/fencekit/protocol"
@@ -9,6 +8,7 @@ import (
 	"fence/fencekit/txn/workload"
 	"fence/internal/sliceutil"
 	"fence/internal/unmodified"
+	"fence/internal/usererr"
 )
 
 // Family is the family of strategies against deadlock.
@@ -135,11 +135,12 @@ func (d design) nodes(s protocol.Setting) ([]sim.Node, error) {
 	case err != nil:
 		return nil, err
 	case c.victim.compare == nil:
-		return nil, fmt.Errorf("victim = %q: must be initiator, highest, lowest or cheapest", s.Text("victim"))
+		return nil, usererr.Parameter("victim").Errorf("%q: must be initiator, highest, lowest or cheapest",
+			s.Text("victim"))
 	case !c.restamp && s.Text("timestamp") != "kept":
-		return nil, fmt.Errorf("timestamp = %q: must be kept or new", s.Text("timestamp"))
+		return nil, usererr.Parameter("timestamp").Errorf("%q: must be kept or new", s.Text("timestamp"))
 	case c.backoff < 100*time.Microsecond || c.backoff > time.Hour:
-		return nil, fmt.Errorf("backoff = %s: must be from 100us to 1h", s.Text("backoff"))
+		return nil, usererr.Parameter("backoff").Errorf("%s: must be from 100us to 1h", s.Text("backoff"))
 	}
 	if w.Sites = min(w.Sites, s.N); d.oneSite {
 		w.Sites = 1

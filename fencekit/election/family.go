@@ -1,7 +1,6 @@
 package election
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/unmodified"
+	"fence/internal/usererr"
 )
 
 // Family is the family of elections of a leader.
@@ -199,15 +199,17 @@ func (u setup) nodes(s protocol.Setting) ([]sim.Node, error) {
 	switch {
 	case s.N < 2:
 		return nil, fmt.Errorf("n = %d: must be 2 or more: one process needs no election", s.N)
-	case first < 1 || last < first || last > s.N:
-		return nil, fmt.Errorf("first = %d, starters = %d: both must be 1 or more, "+
-			"and first + starters - 1 must not exceed n = %d", first, s.Int("starters"), s.N)
+	case first < 1 || first > s.N:
+		return nil, usererr.Parameter("first").Errorf("%d: must be from 1 to n = %d", first, s.N)
+	case last < first || last > s.N:
+		return nil, usererr.Parameter("starters").Errorf(
+			"%d: must be 1 or more, and first + starters - 1 must not exceed n = %d", s.Int("starters"), s.N)
 	case s.Duration("beat") == 0:
-		return nil, errors.New("beat = 0s: must be above 0")
+		return nil, usererr.Parameter("beat").Errorf("0s: must be above 0")
 	case s.Text("head-start") != "yes" && s.Text("head-start") != "no":
-		return nil, fmt.Errorf("head-start = %q: must be yes or no", s.Text("head-start"))
+		return nil, usererr.Parameter("head-start").Errorf("%q: must be yes or no", s.Text("head-start"))
 	case s.Text("detector") != "heartbeats" && s.Text("detector") != "pings":
-		return nil, fmt.Errorf("detector = %q: must be heartbeats or pings", s.Text("detector"))
+		return nil, usererr.Parameter("detector").Errorf("%q: must be heartbeats or pings", s.Text("detector"))
 	}
 	ring, err := ringOf(s)
 	if err != nil {
@@ -224,7 +226,8 @@ func (u setup) nodes(s protocol.Setting) ([]sim.Node, error) {
 	}
 	if u.random {
 		if like.timeout, err = s.Dist("timeout"); err != nil || like.timeout.Min() <= 0 {
-			return nil, fmt.Errorf("timeout = %q: must be a distribution of durations above 0", s.Text("timeout"))
+			return nil, usererr.Parameter("timeout").Errorf("%q: must be a distribution of durations above 0",
+				s.Text("timeout"))
 		}
 	}
 	nodes := protocol.Nodes(s.N, func(i int) sim.Process {
@@ -252,7 +255,7 @@ func (u setup) bound(s protocol.Setting) (time.Duration, error) {
 	}
 	const longest = time.Minute
 	if delay.Max() > longest && !u.untimed && !u.random {
-		return 0, fmt.Errorf("delay = %v: must have an upper bound of at most %v, "+
+		return 0, usererr.Parameter("delay").Errorf("%v: must have an upper bound of at most %v, "+
 			"or a slow message cannot be distinguished from a crash", delay, longest)
 	}
 	return time.Duration((1 - u.hurry) * s.Float("patience") * float64(min(delay.Max(), longest)+time.Millisecond)), nil

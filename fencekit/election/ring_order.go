@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/internal/sliceutil"
+	"fence/internal/usererr"
 )
 
 // ringOf returns the members in the order of the ring that the knob says.
@@ -30,16 +31,17 @@ func ringOf(s protocol.Setting) ([]sim.NodeID, error) {
 	for i, name := range names {
 		var id int
 		if _, err := fmt.Sscanf(name, "P%d", &id); err != nil || id < 1 || id > s.N || name != fmt.Sprintf("P%d", id) {
-			return nil, fmt.Errorf("ring = %q: position %d: %q: must be one of P1 to P%d", text, i+1, name, s.N)
+			return nil, usererr.Parameter("ring").Errorf("%q: position %d: %q: must be one of P1 to P%d",
+				text, i+1, name, s.N)
 		}
 		if first := slices.Index(names[:i], name); first >= 0 {
-			return nil, fmt.Errorf("ring = %q: position %d: %s is already at position %d: ids must be unique",
-				text, i+1, name, first+1)
+			return nil, usererr.Parameter("ring").Errorf(
+				"%q: position %d: %s is already at position %d: ids must be unique", text, i+1, name, first+1)
 		}
 		order[i] = sim.NodeID(id - 1)
 	}
 	if len(names) < s.N {
-		return nil, fmt.Errorf("ring = %q: lists %d of %d processes: must list each exactly once",
+		return nil, usererr.Parameter("ring").Errorf("%q: lists %d of %d processes: must list each exactly once",
 			text, len(names), s.N)
 	}
 	return order, nil

@@ -3,7 +3,6 @@ package locks
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"iter"
 	"maps"
 	"slices"
@@ -16,6 +15,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/internal/input/filename"
 	"fence/internal/timetext"
+	"fence/internal/usererr"
 )
 
 // A recording of pauses or outages also says when they come, unless a knob does. The knobs pause-at, pause-every and
@@ -73,7 +73,7 @@ func (n nodeKnobs) readRecorded(knob, timing string, merges bool) (recordedFault
 		return recordedFaults{}, err
 	}
 	if d.Rate() == 0 {
-		return recordedFaults{}, fmt.Errorf("%s = %s: %w", n.key(knob), filename.RecordedIn(n.value(knob)),
+		return recordedFaults{}, usererr.Parameter(n.key(knob)).Errorf("%s: %w", filename.RecordedIn(n.value(knob)),
 			noRateError(d, knob, timing))
 	}
 	if merges {
@@ -112,8 +112,8 @@ func (o *options) readRecordedPauses(n nodeKnobs) error {
 		return err
 	}
 	if hold := o.meanHold(); o.lead == 0 && !pauses.replay.IsZero() && pauses.replay.Span() < hold {
-		return fmt.Errorf("%s = %s: the recording lasts %s, but must be at least as long as a mean hold of %s; "+
-			"record for longer", n.key("pause"), filename.RecordedIn(n.value("pause")),
+		return usererr.Parameter(n.key("pause")).Errorf("%s: the recording lasts %s, but must be at least as long as "+
+			"a mean hold of %s; record for longer", filename.RecordedIn(n.value("pause")),
 			timetext.Rounded(pauses.replay.Span()), timetext.Rounded(hold))
 	}
 	o.recordedPauses = pauses

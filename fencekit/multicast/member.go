@@ -77,7 +77,7 @@ func members(by func(i, n int) Algorithm) func(protocol.Setting) ([]sim.Node, er
 	return func(s protocol.Setting) ([]sim.Node, error) {
 		for _, knob := range []string{"senders", "posts"} {
 			if s.Int(knob) == 0 {
-				return nil, fmt.Errorf("%s = 0: must be 1 or more, or nobody multicasts", knob)
+				return nil, usererr.Parameter(knob).Errorf("0: must be 1 or more, or nobody multicasts")
 			}
 		}
 		if s.N < 2 {

@@ -100,9 +100,9 @@ func thinking(s protocol.Setting) (dist.Dist, error) {
 	load, work := s.Float("load"), s.Duration("work")
 	switch {
 	case load > 1:
-		return dist.Dist{}, fmt.Errorf("load = %v: must be within [0, 1]", load)
+		return dist.Dist{}, usererr.Parameter("load").Errorf("%v: must be within [0, 1]", load)
 	case work == 0:
-		return dist.Dist{}, fmt.Errorf("work = 0s: must be above 0")
+		return dist.Dist{}, usererr.Parameter("work").Errorf("0s: must be above 0")
 	case load == 1:
 		return dist.Dist{}, nil
 	case load == 0:

@@ -1,13 +1,13 @@
 package mutex
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/usererr"
 )
 
 // token goes round. Left is, by process, how many entries it still wants to make: where there are none P1 keeps the token, so that a
@@ -65,8 +65,8 @@ func longestDelay(s protocol.Setting) (time.Duration, error) {
 		return 0, err
 	}
 	if delay.Max() > longest {
-		return 0, fmt.Errorf("delay = %v: must have an upper bound of at most %v, or a lost token cannot be detected",
-			delay, longest)
+		return 0, usererr.Parameter("delay").Errorf(
+			"%v: must have an upper bound of at most %v, or a lost token cannot be detected", delay, longest)
 	}
 	return delay.Max(), nil
 }

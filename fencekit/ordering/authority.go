@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/usererr"
 )
 
 // update is a change of an entity on its way.
@@ -131,7 +132,8 @@ func versionsOf(s protocol.Setting) ([]int64, error) {
 	for word := range strings.SplitSeq(s.Text("sent"), ",") {
 		v, err := strconv.ParseInt(strings.TrimSpace(word), 10, 64)
 		if err != nil || v < 1 || v > maxVersion {
-			return nil, fmt.Errorf("sent = %q: version %q: must be a whole number from 1 to %d", s.Text("sent"), word, maxVersion)
+			return nil, usererr.Parameter("sent").Errorf("%q: version %q: must be a whole number from 1 to %d",
+				s.Text("sent"), word, maxVersion)
 		}
 		all = append(all, v)
 	}

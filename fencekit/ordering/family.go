@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/unmodified"
+	"fence/internal/usererr"
 )
 
 // Family is the family of ways in which consumers keep the changes of an entity in order.
@@ -111,13 +112,13 @@ func nodes(s protocol.Setting, a authority, create func(entities int) sim.Proces
 	case s.N < 2:
 		return nil, fmt.Errorf("n = %d: must be 2 or more: the authority and a consumer", s.N)
 	case a.entities < 1:
-		return nil, fmt.Errorf("entities = 0: must be 1 or more")
+		return nil, usererr.Parameter("entities").Errorf("0: must be 1 or more")
 	case a.entities > maxEntities:
-		return nil, fmt.Errorf("entities = %d: must be at most %d", a.entities, maxEntities)
+		return nil, usererr.Parameter("entities").Errorf("%d: must be at most %d", a.entities, maxEntities)
 	case s.Int("room") < 1:
-		return nil, fmt.Errorf("room = 0: must be 1 or more")
+		return nil, usererr.Parameter("room").Errorf("0: must be 1 or more")
 	case s.Duration("patience") == 0:
-		return nil, fmt.Errorf("patience = 0s: must be above 0")
+		return nil, usererr.Parameter("patience").Errorf("0s: must be above 0")
 	}
 	return protocol.Nodes(s.N, func(i int) sim.Process {
 		if i == 0 {

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/usererr"
 )
 
 // DensityKnob and GraphKnob are the knobs of a family whose processes communicate over a graph of channels. See
@@ -30,7 +31,7 @@ func (s Setting) Channels() (*graph.Graph, error) {
 		return nil, fmt.Errorf("n = %d: must be 2 or more", s.N)
 	}
 	if s.Float("density") > 1 {
-		return nil, fmt.Errorf("density = %s: must be 1 at most", s.Text("density"))
+		return nil, usererr.Parameter("density").Errorf("%s: must be 1 at most", s.Text("density"))
 	}
 	g := graph.Of(sliceutil.Map(sliceutil.UpTo(s.N), Name)...)
 	if density, drawn := map[string]float64{"ring": 0, "complete": 1, "random": s.Float("density")}[s.Text("graph")]; drawn {

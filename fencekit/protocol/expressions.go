@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/internal/userparams"
 	"fence/internal/expr"
+	"fence/internal/usererr"
 )
 
 // expressions evaluates the knobs of one setting whose values depend on other knobs, such as renew=lease/3.
@@ -182,15 +183,11 @@ func (x *expressions) evaluateFor(process string, values map[string]string) erro
 	return nil
 }
 
-// explain improves the error with which a family has refused the evaluated values, if it quotes one that came from an
-// expression or that looks like a misspelt expression.
+// explain improves the error with which a family has refused a value that came from an expression, or that looks like a
+// misspelt expression. It finds the knob by [usererr.Parameter].
 func (x *expressions) explain(err error, values map[string]string) error {
-	message := err.Error()
-	quotes := func(key string) bool {
-		return strings.Contains(message, key+" = ") && strings.Contains(message, values[key])
-	}
 	for _, key := range slices.Sorted(maps.Keys(x.unparsed)) {
-		if quotes(key) {
+		if usererr.Parameter(key).IsRefusedBy(err) {
 			return x.unparsed[key]
 		}
 	}
@@ -199,7 +196,8 @@ func (x *expressions) explain(err error, values map[string]string) error {
 		if _, own := x.texts[key]; !own {
 			_, source = splitKey(key)
 		}
-		if x.templates[source] != nil && values[key] != x.texts[source] && quotes(key) {
+		isComputed := x.templates[source] != nil && values[key] != x.texts[source]
+		if isComputed && usererr.Parameter(key).IsRefusedBy(err) {
 			return fmt.Errorf("%w (from %s = %s)", err, source, x.texts[source])
 		}
 	}

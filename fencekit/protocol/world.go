@@ -35,7 +35,7 @@ func (s Setting) Dist(knob string) (dist.Dist, error) {
 		err = fmt.Errorf("%s: must be a duration with a unit", s.Text(knob))
 	}
 	if err != nil {
-		return d, fmt.Errorf("%s = %w", knob, err)
+		return d, usererr.Parameter(knob).Errorf("%w", err)
 	}
 	return s.Resampled(d), nil
 }
@@ -69,7 +69,7 @@ func (f *Family) world(s Setting, fifo bool) (c sim.Config, err error) {
 	}
 	c.Seed, c.Until = s.Seed, s.Duration("until")
 	if c.Until == 0 {
-		return c, fmt.Errorf("until = 0s: must be above 0")
+		return c, usererr.Parameter("until").Errorf("0s: must be above 0")
 	}
 	var spells []sim.Rule
 	c.Faults, spells, err = faults(s.Text("fault"), s.Seed)
@@ -94,7 +94,7 @@ func faults(text string, seed uint64) (_ []sim.Fault, spells []sim.Rule, _ error
 		words := duration.Fields(line)
 		if len(words) > 0 && !strings.HasPrefix(words[0], "#") &&
 			!slices.Contains([]string{"at", "start", "message", "timer"}, strings.Trim(words[0], `"`)) {
-			return nil, nil, fmt.Errorf("fault = %q: must say what fails and when, as in %q",
+			return nil, nil, usererr.Parameter("fault").Errorf("%q: must say what fails and when, as in %q",
 				strings.TrimSpace(line), "at 50ms crash P2")
 		}
 		if len(words) < 3 || words[0] != "at" || slices.Contains(scripted, strings.Trim(words[2], `"`)) {
@@ -116,7 +116,8 @@ func faults(text string, seed uint64) (_ []sim.Fault, spells []sim.Rule, _ error
 		return nil, nil, fmt.Errorf("fault: %w", usererr.Causes(err)) // a knob has no lines
 	}
 	if len(script.Starts)+len(script.Messages)+len(script.Timers) > 0 {
-		return nil, nil, fmt.Errorf("fault = %q: must contain only faults, such as at 50ms crash P2", text)
+		return nil, nil, usererr.Parameter("fault").Errorf("%q: must contain only faults, such as at 50ms crash P2",
+			text)
 	}
 	return script.Faults, spells, nil
 }

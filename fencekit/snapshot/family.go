@@ -3,7 +3,6 @@ package snapshot
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"math"
 	"time"
 
@@ -12,6 +11,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/unmodified"
+	"fence/internal/usererr"
 )
 
 // Family is the family of global snapshots.
@@ -164,17 +164,17 @@ func (u setup) nodes(s protocol.Setting) ([]sim.Node, error) {
 func (u setup) check(s protocol.Setting, channels int) error {
 	switch fifo := s.Text("fifo"); {
 	case fifo != "true" && fifo != "false":
-		return fmt.Errorf("fifo = %q: must be true or false", fifo)
+		return usererr.Parameter("fifo").Errorf("%q: must be true or false", fifo)
 	case fifo == "false" && !u.anyOrder:
-		return fmt.Errorf("fifo = false: %w", errUnordered)
+		return usererr.Parameter("fifo").Errorf("false: %w", errUnordered)
 	case s.Int("starters") < 1 || s.Int("starters") > s.N:
-		return fmt.Errorf("starters = %s: must be from 1 to n = %d", s.Text("starters"), s.N)
+		return usererr.Parameter("starters").Errorf("%s: must be from 1 to n = %d", s.Text("starters"), s.N)
 	case s.Float("money") > maxValue:
-		return fmt.Errorf("money = %s: must be %d at most", s.Text("money"), maxValue)
+		return usererr.Parameter("money").Errorf("%s: must be %d at most", s.Text("money"), maxValue)
 	case s.Float("snapshots") > maxSnapshots:
-		return fmt.Errorf("snapshots = %s: must be %d at most", s.Text("snapshots"), maxSnapshots)
+		return usererr.Parameter("snapshots").Errorf("%s: must be %d at most", s.Text("snapshots"), maxSnapshots)
 	case s.Float("transfers")*float64(s.N)+float64(u.snapshots*channels) > maxMessages:
-		return fmt.Errorf("transfers = %s at n = %d, plus %d markers: exceeds the limit of %d messages",
+		return usererr.Parameter("transfers").Errorf("%s at n = %d, plus %d markers: exceeds the limit of %d messages",
 			s.Text("transfers"), s.N,
 			u.snapshots*channels, maxMessages)
 	}

@@ -59,7 +59,7 @@ func Restart(ctx context.Context, s Snapshot) (*sim.Result, error) {
 
 func (b *bank) load(save trace.Event) error {
 	if b.paid = whole(save, "paid"); b.paid < 0 {
-		return fmt.Errorf("paid = %d: must be 0 or more", b.paid)
+		return usererr.Parameter("paid").Errorf("%d: must be 0 or more", b.paid)
 	}
 	for _, entry := range trace.List(save.First("accounts")) {
 		var account, money int

@@ -1,7 +1,6 @@
 package termination
 
 import (
-	"errors"
 	"fmt"
 	"math"
 
@@ -10,6 +9,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/unmodified"
+	"fence/internal/usererr"
 )
 
 // Family is the family of termination detectors.
@@ -124,9 +124,9 @@ func workers(connected func(*graph.Graph) error, by func(isRoot bool) detector) 
 		case err != nil:
 			return nil, err
 		case s.Float("jobs") > maxJobs:
-			return nil, fmt.Errorf("jobs = %s: must be %d at most", s.Text("jobs"), maxJobs)
+			return nil, usererr.Parameter("jobs").Errorf("%s: must be %d at most", s.Text("jobs"), maxJobs)
 		case s.Duration("rest") == 0:
-			return nil, errors.New("rest = 0s: must be above 0")
+			return nil, usererr.Parameter("rest").Errorf("0s: must be above 0")
 		}
 		in, out := protocol.Neighbours(g.Reversed()), protocol.Neighbours(g)
 		first := computation(s, out)

@@ -2,7 +2,6 @@ package txn
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"time"
 
@@ -10,6 +9,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/txn/workload"
 	"fence/internal/sliceutil"
+	"fence/internal/usererr"
 )
 
 type nodes = func(protocol.Setting) ([]sim.Node, error)
@@ -19,11 +19,11 @@ func drawn(create func(protocol.Setting, *workload.Workload) []sim.Node) nodes {
 	return func(s protocol.Setting) ([]sim.Node, error) {
 		for _, knob := range []string{"check", "access", "backoff", "patience"} {
 			if s.Duration(knob) > time.Hour {
-				return nil, fmt.Errorf("%s = %s: must be 1h at most", knob, s.Text(knob))
+				return nil, usererr.Parameter(knob).Errorf("%s: must be 1h at most", s.Text(knob))
 			}
 		}
 		if s.Duration("patience") == 0 {
-			return nil, errors.New("patience = 0s: must be above 0")
+			return nil, usererr.Parameter("patience").Errorf("0s: must be above 0")
 		}
 		w, err := workload.Draw(s)
 		if err != nil {

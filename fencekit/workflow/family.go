@@ -7,6 +7,7 @@ import (
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
 	"fence/internal/unmodified"
+	"fence/internal/usererr"
 )
 
 // Family is the family of workflows with an effect outside their own store.
@@ -95,9 +96,11 @@ func network(s protocol.Setting) ([]sim.Rule, error) {
 type setup struct{ keys, trusts, ownKey, anyApproval bool }
 
 func (u setup) nodes(s protocol.Setting) ([]sim.Node, error) {
-	if s.N > len(agentNames) || s.Float("revisions") > 1 {
-		return nil, fmt.Errorf("n = %d, revisions = %s: n must be at most %d, and revisions at most 1",
-			s.N, s.Text("revisions"), len(agentNames))
+	if s.N > len(agentNames) {
+		return nil, fmt.Errorf("n = %d: must be at most %d", s.N, len(agentNames))
+	}
+	if s.Float("revisions") > 1 {
+		return nil, usererr.Parameter("revisions").Errorf("%s: must be at most 1", s.Text("revisions"))
 	}
 	changes := []Change{{Do: Approve, Version: approvedVersion}, {Do: Propose, Version: approvedVersion + 1}}[:1+s.Int("revisions")]
 	all := []sim.Node{

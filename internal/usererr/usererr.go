@@ -43,6 +43,27 @@ func (op Op) Errorf(format string, args ...any) error {
 	return &Error{Op: op, Err: fmt.Errorf(format, args...), plain: fmt.Errorf(format, plain...)}
 }
 
+// Parameter is the name of a parameter whose value is refused.
+type Parameter string
+
+// Errorf returns an error that reads "NAME = " and then the formatted text, which begins with the value.
+func (p Parameter) Errorf(format string, args ...any) error {
+	return &Error{Parameter: string(p), Err: fmt.Errorf(format, args...)}
+}
+
+// IsRefusedBy reports whether err, or an error that it wraps or joins, refuses the parameter's value.
+func (p Parameter) IsRefusedBy(err error) bool {
+	switch err := err.(type) {
+	case nil:
+		return false
+	case *Error:
+		return err.Parameter == string(p) || p.IsRefusedBy(err.Err)
+	case joined:
+		return slices.ContainsFunc(err.Unwrap(), p.IsRefusedBy)
+	}
+	return p.IsRefusedBy(errors.Unwrap(err))
+}
+
 func (e *Error) Error() string { return ending(string(e.Op), ": ") + e.subject() + e.Err.Error() }
 
 func (e *Error) subject() string { return ending(e.Parameter, " = ") + ending(e.Value, ": ") }

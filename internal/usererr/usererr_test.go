@@ -39,3 +39,16 @@ func TestBothTexts(t *testing.T) {
 		}
 	}
 }
+
+func TestParameterIsFoundByItsName(t *testing.T) {
+	refused := usererr.Parameter("lease").Errorf("%s: must be above renew = 1s", "0s")
+	if got, want := usererr.Plain(refused), "lease = 0s: must be above renew = 1s"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	err := usererr.Op("p").Errorf("row 1: %w", errors.Join(io.EOF, fmt.Errorf("P2: %w", refused)))
+	for name, want := range map[usererr.Parameter]bool{"lease": true, "renew": false, "ease": false} {
+		if got := name.IsRefusedBy(err); got != want {
+			t.Errorf("%s: got %v, want %v", name, got, want)
+		}
+	}
+}

@@ -1,7 +1,6 @@
 package commit
 
 import (
-	"fmt"
 	"time"
 
 	"fence/fencekit/protocol"
@@ -33,7 +32,7 @@ const coordinatorName = "C"
 // nodesFrom counts the sites from one of them on, to find the last ones, which refuse.
 func nodesFrom(first int, s protocol.Setting, coordinator func(n int) Process, site func(i, n int) Process) ([]sim.Node, error) {
 	if s.Int("refusing") > s.N {
-		return nil, fmt.Errorf("refusing = %s: must be at most n = %d", s.Text("refusing"), s.N)
+		return nil, usererr.Parameter("refusing").Errorf("%s: must be at most n = %d", s.Text("refusing"), s.N)
 	}
 	all := protocol.Nodes(s.N, func(i int) sim.Process {
 		return host{site(i, s.N), (i+s.N-first)%s.N < s.N-s.Int("refusing") && s.Lesson.Of(i, "vote") != string(no)}
