@@ -202,7 +202,7 @@ func describeRarity(r RareRate, chosen bool) string {
 	case !(r.PerWrite.High > 0):
 		return "Its rate is unknown."
 	case !r.HasEnoughHits():
-		limit := "at most " + formatPerWrite(ratetext.RoundUp(r.PerWrite.High))
+		limit := "at most " + ratetext.PerWrite(ratetext.RoundUp(r.PerWrite.High))
 		if !r.LacksPace {
 			limit += ", or at most " + ratetext.OftenAtMost(r.PerYear.High)
 		}
@@ -222,8 +222,8 @@ func describeFrequency(r RareRate) string {
 	case !r.IsFirm():
 		return "This happens " + r.Often() + " (95 %)."
 	case r.LacksPace:
-		return "This happens " + formatPerWriteWithLimits(r.PerWrite) + "."
+		return "This happens " + ratetext.PerWriteWithin(r.PerWrite.Estimate, r.PerWrite.Low, r.PerWrite.High) + "."
 	}
 	return fmt.Sprintf("This happens %s. That is %s.", ratetext.Often(r.PerYear.Estimate),
-		formatPerWriteWithLimits(r.PerWrite))
+		ratetext.PerWriteWithin(r.PerWrite.Estimate, r.PerWrite.Low, r.PerWrite.High))
 }

@@ -1,10 +1,7 @@
 package fencekit
 
 import (
-	"fmt"
 	"math"
-	"strconv"
-	"strings"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/frame/evidence"
@@ -113,7 +110,7 @@ func (r RareRate) Often() string {
 // estimatePhrase returns the estimate of [RareRate.Stated] in words.
 func (r RareRate) estimatePhrase() string {
 	if r.LacksPace {
-		return formatPerWrite(r.PerWrite.Estimate)
+		return ratetext.PerWrite(r.PerWrite.Estimate)
 	}
 	return ratetext.Often(r.PerYear.Estimate)
 }
@@ -121,7 +118,7 @@ func (r RareRate) estimatePhrase() string {
 // lowerLimitPhrase returns the lower limit of [RareRate.Stated] in words.
 func (r RareRate) lowerLimitPhrase() string {
 	if r.LacksPace {
-		return formatPerWrite(r.PerWrite.Low)
+		return ratetext.PerWrite(r.PerWrite.Low)
 	}
 	return ratetext.Often(r.PerYear.Low)
 }
@@ -129,33 +126,7 @@ func (r RareRate) lowerLimitPhrase() string {
 // limitPhrase returns the upper limit of [RareRate.Stated] in words.
 func (r RareRate) limitPhrase() string {
 	if r.LacksPace {
-		return formatPerWrite(ratetext.RoundUp(r.PerWrite.High))
+		return ratetext.PerWrite(ratetext.RoundUp(r.PerWrite.High))
 	}
 	return ratetext.OftenAtMost(r.PerYear.High)
-}
-
-// formatPerWriteWithLimits is like formatPerWrite, and adds the limits for the same number of writes.
-func formatPerWriteWithLimits(x frame.Limits) string {
-	_, power, _ := strings.Cut(strconv.FormatFloat(x.Estimate, 'e', 1, 64), "e")
-	n, _ := strconv.Atoi(power)
-	unit := math.Pow10(min(n, 0))
-	return fmt.Sprintf("%s (95 %% interval: %s to %s)", formatPerWrite(x.Estimate), ratetext.Number(x.Low/unit),
-		ratetext.Number(x.High/unit))
-}
-
-// formatPerWrite writes a positive rate per write as in "3 times in 10^11 writes".
-func formatPerWrite(x float64) string {
-	digits, power, _ := strings.Cut(strconv.FormatFloat(x, 'e', 1, 64), "e")
-	n, _ := strconv.Atoi(power)
-	times := strings.TrimSuffix(digits, ".0") + " times"
-	if digits == "1.0" {
-		times = "once"
-	}
-	switch {
-	case n >= 0:
-		return ratetext.Number(x) + " times per write"
-	case n >= -6:
-		return times + " in " + frame.Grouped(int64(math.Pow10(-n))) + " writes"
-	}
-	return fmt.Sprintf("%s in 10^%d writes", times, -n)
 }

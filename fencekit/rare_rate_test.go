@@ -8,15 +8,6 @@ import (
 	"fence/fencekit/frame"
 )
 
-func TestInWrites(t *testing.T) {
-	for x, want := range map[float64]string{3e-11: "3 times in 10^11 writes", 9.97e-10: "once in 10^9 writes",
-		2.54e-4: "2.5 times in 10,000 writes", 0.17: "1.7 times in 10 writes", 1.5: "1.5 times per write"} {
-		if got := formatPerWrite(x); got != want {
-			t.Errorf("formatPerWrite(%g) = %q, want %q", x, got, want)
-		}
-	}
-}
-
 func TestOnlyTheExampleOfAFirmRateIsTypical(t *testing.T) {
 	firm := RareRate{PerWrite: frame.Limits{Estimate: 3e-11, Low: 2e-11, High: 4e-11},
 		PerYear: frame.Limits{Estimate: 5e-4, Low: 4e-4, High: 6e-4}}

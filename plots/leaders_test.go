@@ -42,6 +42,6 @@ func ExampleLeaders() {
 		panic(err)
 	}
 	// The alternative text describes the change, with its gap and its time without a primary.
-	fmt.Println(regexp.MustCompile(`[\d.]+ s\b`).FindAllString(figure.Alt, -1))
-	// Output: [0.13 s 2.6 s]
+	fmt.Println(regexp.MustCompile(`[\d.]+ m?s\b`).FindAllString(figure.Alt, -1))
+	// Output: [130 ms 2.6 s]
 }

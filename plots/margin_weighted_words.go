@@ -1,15 +1,13 @@
 package plots
 
 import (
-	"math"
 	"slices"
-	"strconv"
 	"strings"
 
-	"fence/fencekit/frame"
 	"fence/fencekit/lease"
 	"fence/internal/arith"
 	"fence/internal/input/duration"
+	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 	"fence/plots/internal/chart"
@@ -120,19 +118,10 @@ func (d *marginData) yearNote() string {
 	counter := lease.WorkDestroyed.String()
 	if d.t.f.Has(counter+weightedLimit) && d.t.f.Has(counter+"_per_year_high") {
 		if yearly := d.t.rateRatio(counter+"_per_year", counter+perWrite); yearly > 0 {
-			return "Years are for one lock with " + writesPerHour(yearly/duration.MeanYearHours) + " writes an hour"
+			return "Years are for one lock with " + ratetext.Number(yearly/duration.MeanYearHours) + " writes an hour"
 		}
 	}
 	return "Years are for one lock"
-}
-
-// writesPerHour rounds a rate to two significant digits.
-func writesPerHour(rate float64) string {
-	rate = arith.Round(rate, 2)
-	if rate == math.Trunc(rate) {
-		return frame.Grouped(int64(rate))
-	}
-	return strconv.FormatFloat(rate, 'f', -1, 64)
 }
 
 // abortsAllNote returns a remark, after a space, if a row does no damage only because it sends next to nothing.

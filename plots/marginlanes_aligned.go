@@ -10,10 +10,10 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"fence/fencekit/trace"
+	"fence/internal/timetext"
 	"fence/plots/internal/canvas"
 	"fence/plots/internal/chart"
 	"fence/plots/internal/numfmt"
-	"fence/plots/internal/scene"
 )
 
 // alignedLanes draws leases of one length above each other, each from its grant, so that their margins form one band.
@@ -141,7 +141,7 @@ func (l *alignedLayout) drawBars(i int) {
 	l.box(work, lookWorks.style(p), []string{w.name, canvas.Literal(w.By)})
 	isDelayed := w.At-w.sent > l.length/25 && w.At > w.lease.Until
 	for i, pause := range w.pauses {
-		words := []string{"paused " + scene.Briefly(pause.To-pause.From), "paused"}
+		words := []string{"paused " + timetext.Brief(pause.To-pause.From), "paused"}
 		if pause.From >= w.checked {
 			words = slices.Insert(words, 0, words[0]+", just after the check", "paused after the check")
 		}
@@ -270,7 +270,7 @@ func timeLeft(left time.Duration) string {
 	case left >= 100*time.Millisecond && left < 10*time.Second:
 		return numfmt.Fixed(left.Seconds(), 2) + " s left"
 	}
-	return scene.Briefly(left) + " left"
+	return timetext.Brief(left) + " left"
 }
 
 func (l *alignedLayout) drawAxis() {
@@ -280,7 +280,7 @@ func (l *alignedLayout) drawAxis() {
 	parts := min(7, int(l.c.Size().X/(3.6*p.TickSize)))
 	for _, t := range (chart.LinearTicks{Parts: parts}).Ticks(0, l.to.Seconds()) {
 		since := time.Duration(t.Value * float64(time.Second)).Round(time.Microsecond)
-		text, at := scene.Briefly(since), vg.Point{X: l.x(since), Y: y - p.TickSize}
+		text, at := timetext.Brief(since), vg.Point{X: l.x(since), Y: y - p.TickSize}
 		if since == 0 {
 			p.Write(l.c, style, at, canvas.Left, "0")
 		} else if at.X+style.Width(text)/2 <= l.c.Max.X {

@@ -9,8 +9,8 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/textutil"
+	"fence/internal/timetext"
 	"fence/plots/internal/canvas"
-	"fence/plots/internal/scene"
 )
 
 // The parts of a write's lane, in sizes of the type of labels: the line for the words "lease" and "margin", the
@@ -128,7 +128,7 @@ func (b marginBody) layout(p *canvas.Renderer, c draw.Canvas) *leaseLayout {
 	}
 	l.tops[b.storages] += (leaseHead - 0.7) * unit
 	for i, w := range b.writes {
-		left, words := scene.Briefly(w.left)+" left: ", w.words()
+		left, words := timetext.Brief(w.left)+" left: ", w.words()
 		if w.left <= 0 {
 			left = "lease over: "
 		} else if w.left >= time.Second && w.left < 10*time.Second { // tenths are coarser than a slider's steps
@@ -183,7 +183,7 @@ func (l *leaseLayout) words(row int) {
 		}
 		return free
 	}
-	name, at := "lease of "+scene.Briefly(w.lease.Until-w.lease.From), l.x(w.checked)
+	name, at := "lease of "+timetext.Brief(w.lease.Until-w.lease.From), l.x(w.checked)
 	if w.wrongClock() {
 		name = "lease by a wrong clock"
 	}

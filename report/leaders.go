@@ -17,6 +17,7 @@ import (
 	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/internal/timetext"
 	"fence/internal/usererr"
 	"fence/plots"
 	"fence/report/document"
@@ -297,10 +298,10 @@ func (t election) terms(most int, changes []*leaders.Change) []document.Part {
 			between = "not known"
 		}
 		if c := before[x]; c != nil && c.Downtime-c.Length >= time.Second {
-			between += "; no primary for " + wholeSeconds(c.Downtime)
+			between += "; no primary for " + timetext.Rough(c.Downtime)
 		}
 		if x.Downtime > 0 {
-			to += " (down for " + wholeSeconds(x.Downtime) + " in between)"
+			to += " (down for " + timetext.Rough(x.Downtime) + " in between)"
 		}
 		return []string{x.Lock, x.Host, from, to, between}
 	})
@@ -309,8 +310,6 @@ func (t election) terms(most int, changes []*leaders.Change) []document.Part {
 	}
 	return []document.Part{rows}
 }
-
-func wholeSeconds(d time.Duration) string { return fmt.Sprintf("%.0f s", d.Seconds()) }
 
 // verdict is the one that such logs can give: they have no writes and no tokens.
 func (t election) verdict() document.Part {

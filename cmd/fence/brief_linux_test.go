@@ -91,7 +91,7 @@ func TestResultsOpenWithTheirAnswerOnOneScreen(t *testing.T) {
 		"snapshot lattice chandy-lamport":              "484 consistent cuts.",
 		"snapshot lattice two-edits --holds transit=0": "The predicate definitely held",
 		"snapshot lattice two-edits --holds transit=9": "The predicate never held",
-		"time offsets ntp":                             "The clocks are up to 6.9 ms away",
+		"time offsets ntp":                             "The clocks are up to 6.93 ms away",
 		"time errors":                                  "The largest error is 51.5 ms",
 		"time precision":                               "The median error ranges from 10 ns to 12.7 ms",
 		"time resync --skew 10ms --drift 50":           "Resynchronise the clocks at least every 100 s.",

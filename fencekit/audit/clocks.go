@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 )
 
 // kindSelfShutdown is the word of field reports for a node that takes itself out.
@@ -212,15 +213,9 @@ func (a *clocks) pair(x, y *node) {
 	a.over[pair] = true
 	a.find(pairsOverBound, a.last, func() (string, []int) {
 		return fmt.Sprintf("the clocks of %s (%s ms) and %s (%s ms) were %s ms apart, and the bound is %s ms",
-			x.name, signed(x.offset), y.name, signed(y.offset), millis(d), millis(b.is)), []int{x.seq, y.seq, b.seq}
+			x.name, timetext.Signed(timetext.Millis, x.offset), y.name, timetext.Signed(timetext.Millis, y.offset),
+			timetext.Millis(d), timetext.Millis(b.is)), []int{x.seq, y.seq, b.seq}
 	})
-}
-
-func signed(d time.Duration) string {
-	if d > 0 {
-		return "+" + millis(d)
-	}
-	return millis(d)
 }
 
 // takesItselfOut reports whether a node takes itself out by an event.
@@ -279,7 +274,7 @@ func (a *clocks) shutdown(e trace.Event, n *node) {
 	events := []int{e.Seq}
 	others, within := a.agreement(n)
 	for _, o := range sliceutil.Where(a.nodes.all, n.beside) {
-		far = append(far, fmt.Sprintf("%s by %s ms", o.name, millis(distance(n, o))))
+		far = append(far, fmt.Sprintf("%s by %s ms", o.name, timetext.Millis(distance(n, o))))
 		events = append(events, o.seq)
 	}
 	n.out = true
@@ -302,7 +297,7 @@ func (a *clocks) shutdown(e trace.Event, n *node) {
 // verdicts judges the properties of a set of clocks.
 func (a *clocks) verdicts() []Verdict {
 	fine := fmt.Sprintf("no two clocks were further apart than the bound; the largest difference was %s ms",
-		millis(time.Duration(a.counts[maxPairwise])))
+		timetext.Millis(time.Duration(a.counts[maxPairwise])))
 	noClock := hasNo("clock", len(a.bounds.clocks) == 0)
 	return []Verdict{
 		a.verdict("clocks within the bound", pairsOverBound, fine, noClock,

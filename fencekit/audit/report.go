@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/timetext"
 )
 
 // Report is what an audit found.
@@ -81,7 +82,7 @@ func (c Counter) Float() float64 {
 // String returns name=value, a time in milliseconds and exact.
 func (c Counter) String() string {
 	if c.Unit == nanoseconds {
-		return c.Name + "=" + millis(time.Duration(c.Value))
+		return c.Name + "=" + timetext.Millis(time.Duration(c.Value))
 	}
 	if c.Unit == Thousandths {
 		return c.Name + "=" + strconv.FormatFloat(c.Float(), 'f', -1, 64)
@@ -111,6 +112,3 @@ func (r Report) Get(name string) (int64, bool) {
 func (r Report) Violated() bool {
 	return slices.ContainsFunc(r.Verdicts, func(v Verdict) bool { return v.Outcome == Violated })
 }
-
-// millis returns a time as logs write it, in milliseconds without a unit.
-func millis(d time.Duration) string { return trace.D("", d).Value }

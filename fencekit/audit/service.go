@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/timetext"
 )
 
 // lock is one lock at the lock service.
@@ -208,7 +209,8 @@ func (a *auditor) overstays(k *lock, to time.Duration) {
 				lasted = "was due to last"
 			}
 			return fmt.Sprintf("%s's lease on %s %s until %s, %s ms longer than %[1]s had last been promised",
-				g.Holder, k, lasted, a.log.When(to), millis(time.Duration(over))), witness(g.GrantSeq, g.ClosedSeq)
+					g.Holder, k, lasted, a.log.When(to), timetext.Millis(time.Duration(over))),
+				witness(g.GrantSeq, g.ClosedSeq)
 		})
 	}
 }

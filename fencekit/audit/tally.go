@@ -12,6 +12,7 @@ import (
 	"fence/internal/input/textfile"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/internal/timetext"
 )
 
 // meaning says what a counter is called, counts and means.
@@ -57,7 +58,7 @@ func checkLog(l *trace.Log, family string) error {
 			return fmt.Errorf("event #%d: sequence number %d does not match the event's index in the log", i, e.Seq)
 		case i > 0 && e.At < l.Events[i-1].At:
 			return fmt.Errorf("%s: time %s ms is before %s ms of the event above it",
-				e.Place(), millis(e.At), millis(l.Events[i-1].At))
+				e.Place(), timetext.Millis(e.At), timetext.Millis(l.Events[i-1].At))
 		}
 	}
 	return nil

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/lease"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 )
 
 // What is on the screen. A drawing of a run is made from the story of its log, and a test of package plots holds the
@@ -77,9 +78,6 @@ func bars(c *checker) measured {
 	return compared(differ, n, "bars", "Nothing was granted")
 }
 
-// millis writes a duration as a number of milliseconds, exactly.
-func millis(d time.Duration) string { return trace.D("", d).Value }
-
 func isBar(x *trace.Lease, g *lease.Grant, horizon time.Duration) bool {
 	return x.From == g.At && x.To == min(g.Ended, horizon) && x.Holder == lease.ClientName(g.Client) &&
 		x.Token == strconv.FormatInt(g.Token, 10)
@@ -102,7 +100,7 @@ func hatched(on *setup) checkFunc {
 		})
 		m := counted(0, int(believed), "Nobody believed")
 		m.value = float64(hatch) / float64(time.Millisecond)
-		m.text = fmt.Sprintf("%s ms of %s", millis(hatch), millis(believed))
+		m.text = fmt.Sprintf("%s ms of %s", timetext.Millis(hatch), timetext.Millis(believed))
 		if hatch != beyond && m.flaw == "" {
 			m.flaw = fmt.Sprintf("The run has %v of belief beyond its leases and its story %v", beyond, hatch)
 		}

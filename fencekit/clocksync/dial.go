@@ -8,6 +8,7 @@ import (
 
 	"fence/internal/input/duration"
 	"fence/internal/lazyregexp"
+	"fence/internal/timetext"
 )
 
 const day = 24 * time.Hour
@@ -113,40 +114,14 @@ func inUnit(d time.Duration, suffix string) string {
 	case suffix == "" || err != nil:
 		unit, suffix = time.Millisecond, "ms"
 	case unit > time.Second && d%unit != 0:
-		return span(d)
+		return timetext.Compact(d)
 	}
 	amount := float64(d.Round(min(unit, time.Microsecond))) / float64(unit)
 	return strings.Replace(strconv.FormatFloat(amount, 'f', -1, 64), "-", "−", 1) + suffix
 }
 
-func inMilliseconds(d time.Duration) string { return inUnit(d, "ms") }
-
-// span writes a duration in few places: 10ms, 1.5s, 20min. The few nanoseconds that bounds allow for roundings go.
-func span(d time.Duration) string {
-	switch rounded := d.Round(time.Microsecond); {
-	case isNothing(d):
-		return "0"
-	case d < 0:
-		return "−" + span(-d)
-	case d < time.Microsecond:
-		return fmt.Sprintf("%dns", d)
-	case rounded < time.Second:
-		return inMilliseconds(d)
-	case rounded < time.Minute:
-		return strconv.FormatFloat(float64(rounded)/1e9, 'f', -1, 64) + "s"
-	case rounded%time.Minute == 0:
-		return fmt.Sprintf("%dmin", rounded/time.Minute)
-	default:
-		return span(rounded-rounded%time.Minute) + " " + span(rounded%time.Minute)
-	}
-}
-
 // isNothing reports whether a duration is no more than what the rounding of a mean leaves.
 func isNothing(d time.Duration) bool { return d.Abs() <= time.Nanosecond }
 
-func signed(d time.Duration) string {
-	if d > 0 && !isNothing(d) {
-		return "+" + span(d)
-	}
-	return span(d)
-}
+// signed writes an offset or a correction.
+func signed(d time.Duration) string { return timetext.Signed(timetext.Compact, d) }

@@ -1,7 +1,6 @@
 package clocksync
 
 import (
-	"errors"
 	"testing"
 	"time"
 
@@ -9,11 +8,8 @@ import (
 )
 
 func TestPrintedDurationsCanBeTypedBack(t *testing.T) {
-	err := errors.Join(
-		durationtest.RoundTrip(span, time.Microsecond),
-		durationtest.RoundTrip(signed, time.Microsecond),
-		durationtest.RoundTrip(inMilliseconds, time.Microsecond),
-	)
+	inMilliseconds := func(d time.Duration) string { return inUnit(d, "ms") }
+	err := durationtest.RoundTrip(inMilliseconds, time.Microsecond)
 	if err != nil {
 		t.Error(err)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit/protocol"
 	"fence/fencekit/sim"
+	"fence/internal/timetext"
 )
 
 // givenExchange is an exchange that a lesson states by its timestamps or its round trip. The delay is split equally
@@ -46,7 +47,7 @@ func (g *given) readExchanges(in *protocol.Instance) error {
 		switch {
 		case x.T4 < x.T1:
 			return in.Errorf(stampsKey, "exchange %d: the client receives %s before it sends; the order must be: %s",
-				i+1, span(x.T1-x.T4), strings.Join(stampOrder(in.Algorithm), ", "))
+				i+1, timetext.Compact(x.T1-x.T4), strings.Join(stampOrder(in.Algorithm), ", "))
 		case err != nil:
 			return in.Errorf(stampsKey, "exchange %d: %w; the order must be: %s", i+1, err,
 				strings.Join(stampOrder(in.Algorithm), ", "))

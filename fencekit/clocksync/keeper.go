@@ -6,6 +6,7 @@ import (
 	"fence/fencekit/clock"
 	"fence/fencekit/sim"
 	"fence/fencekit/trace"
+	"fence/internal/timetext"
 )
 
 // estimate says how far a reference is ahead of the monotonic clock. Corrections of the wall clock therefore spoil no estimate.
@@ -66,7 +67,7 @@ func (k *keeper) adopt(env *sim.Env, e estimate) {
 	k.last = &e
 	k.correct(env, e.ahead(env))
 	if e.Bound < unbounded && env.Explains() && !k.sampleOnly {
-		env.Say("±%s", span(e.Bound))
+		env.Say("±%s", timetext.Compact(e.Bound))
 	}
 	k.promise(env)
 	// The end of a slew is a corner in the clock's course, which a picture needs.

@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/sim"
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 )
 
 // stages is how many answers of each server the clock filter keeps.
@@ -37,7 +38,7 @@ func (n *ntp) choose(env *sim.Env, aged func(estimate) estimate) (estimate, bool
 	chosen := quickest(peers)
 	if n.trusting {
 		if env.Explains() {
-			env.Say("trusts the nearest: delay %s", span(chosen.delay))
+			env.Say("trusts the nearest: delay %s", timetext.Compact(chosen.delay))
 		}
 		return chosen, true
 	}

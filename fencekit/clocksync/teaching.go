@@ -13,6 +13,7 @@ import (
 	"fence/internal/lazyregexp"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/internal/timetext"
 )
 
 var teaching = &protocol.Teaching{
@@ -249,7 +250,8 @@ func outcome(l *trace.Log, in *protocol.Instance) []protocol.Fact {
 	var offsets, delays, corrections, readings, samples, bounds, wrong []string
 	for at := range l.Events {
 		if e := &l.Events[at]; e.Kind == trace.KindRead {
-			offsets, delays = append(offsets, signed(field(e, "offset", 0))), append(delays, span(field(e, "delay", 0)))
+			offsets = append(offsets, signed(field(e, "offset", 0)))
+			delays = append(delays, timetext.Compact(field(e, "delay", 0)))
 		}
 	}
 	for _, i := range in.Listed {
@@ -266,7 +268,7 @@ func outcome(l *trace.Log, in *protocol.Instance) []protocol.Fact {
 		}
 		corrections, readings = append(corrections, who+signed(last.by)), append(readings, who+g.reads(last.reads))
 		if last.bound < unbounded {
-			bounds = append(bounds, who+"±"+span(last.bound))
+			bounds = append(bounds, who+"±"+timetext.Compact(last.bound))
 		}
 		if g.servers != nil && g.exchanges == nil { // else nobody knows true time
 			wrong = append(wrong, who+signed(last.wrong))

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/action"
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 )
 
 // wording is how a run tells of clocks.
@@ -69,14 +70,14 @@ func (c *client) sayExchange(env *sim.Env, e estimate) {
 	if w.stamps {
 		w.sayStamp(env, 4, env.Now().Sub(0))
 		env.Say("offset %s", signed(e.ahead(env)), action.Estimate)
-		env.Say("delay %s", span(e.delay))
+		env.Say("delay %s", timetext.Compact(e.delay))
 		return
 	}
-	env.Say("round trip %s", span(trip), action.Estimate)
+	env.Say("round trip %s", timetext.Compact(trip), action.Estimate)
 	if trip > e.delay {
-		env.Say("less %s held", span(trip-e.delay))
+		env.Say("less %s held", timetext.Compact(trip-e.delay))
 	}
-	env.Say("adds half, %s: %s", span(e.delay/2), w.reads(e.at+e.Offset))
+	env.Say("adds half, %s: %s", timetext.Compact(e.delay/2), w.reads(e.at+e.Offset))
 	if ahead := e.ahead(env); ahead != 0 {
 		env.Say("offset %s", signed(ahead))
 	}
@@ -89,7 +90,7 @@ func (w wording) sayCorrection(env *sim.Env, by time.Duration, steps bool) {
 	case isNothing(by):
 		env.Say("reads %s", to)
 	case steps && by < 0:
-		env.Say("steps back %s to %s", span(-by), to)
+		env.Say("steps back %s to %s", timetext.Compact(-by), to)
 	case steps:
 		env.Say("steps %s to %s", signed(by), to)
 	default:
@@ -107,10 +108,10 @@ func (b *berkeley) sayAverage(env *sim.Env) {
 	case len(all) == 1:
 		env.Say("nobody has answered")
 	case len(agreed) < 2 || agreed[len(agreed)-1]-agreed[0] > b.tolerance:
-		env.Say("no two within %s: median %s", span(b.tolerance), mean)
+		env.Say("no two within %s: median %s", timetext.Compact(b.tolerance), mean)
 	case left != nil:
 		outliers := sliceutil.Map(left, func(i int) sim.NodeID { return whose[i] })
-		env.Say("leaves out %v: not within %s", outliers, span(b.tolerance))
+		env.Say("leaves out %v: not within %s", outliers, timetext.Compact(b.tolerance))
 		env.Say("mean of the other %d: %s", len(agreed), mean, action.Average, outliers)
 	default:
 		env.Say("mean of all %d: %s", len(all), mean, action.Average)
@@ -132,18 +133,18 @@ func (c *cristian) sayChoice(env *sim.Env, answers []estimate) {
 		env.Say("mean of %v", sliceutil.Map(answers, func(e estimate) string { return signed(e.ahead(env)) }))
 	default:
 		sample := slices.IndexFunc(answers, func(e estimate) bool { return e.at == best.at })
-		env.Say("shortest trip: %s", span(best.delay), action.Choose, sample)
+		env.Say("shortest trip: %s", timetext.Compact(best.delay), action.Choose, sample)
 		env.Say("chooses %s", c.reads(reading))
 		if age > 0 && !c.sampleOnly {
-			env.Say("%s have passed since", span(age))
+			env.Say("%s have passed since", timetext.Compact(age))
 		}
 		env.Record(trace.KindSay, trace.D(sampleField, reading), trace.D("bound", best.Bound))
 	}
 	if c.shortest > 0 {
-		env.Say("each way takes %s at least", span(c.shortest))
+		env.Say("each way takes %s at least", timetext.Compact(c.shortest))
 	}
 	if c.sampleOnly {
-		env.Say("±%s", span(best.Bound))
+		env.Say("±%s", timetext.Compact(best.Bound))
 	}
 }
 

@@ -146,7 +146,7 @@ func TestBadSettings(t *testing.T) {
 		{"ring", "ring", "P1, P2,P3", `position 2: " P2": must be one of P1 to P3`},
 		{"ring", "ring", "P1,P2,P3,P1", `position 4: P1 is already at position 1`},
 		{"bully", "starters", "4",
-			"first = 1, starters = 4: both must be 1 or more, and first + starters - 1 must not exceed n = 3"},
+			"starters = 4: must be 1 or more, and first + starters - 1 must not exceed n = 3"},
 		{"bully", "first", "0", "first = 0"},
 		{"bully", "beat", "0s", "beat = 0s: must be above 0"},
 		{"bully", "detector", "ears", `detector = "ears": must be heartbeats or pings`},

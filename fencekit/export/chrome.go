@@ -15,6 +15,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/jsonio"
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 )
 
 // Chrome writes a log as JSON in the Trace Event Format, which Chrome's tracing page and Perfetto open. Each actor is a
@@ -231,7 +232,7 @@ func args(e *trace.Event) string {
 		s += `,"file":` + string(name)
 	}
 	if e.Clock != e.At {
-		s += `,"clock_ms":` + trace.D("", e.Clock).Value
+		s += `,"clock_ms":` + timetext.Millis(e.Clock)
 	}
 	if len(e.Fields) == 0 {
 		return s
@@ -263,7 +264,7 @@ func (c *chrome) about() string {
 		parts = append(parts, `"extra":`+string(h.Extra))
 	}
 	if c.origin != 0 {
-		parts = append(parts, `"origin_ms":`+trace.D("", c.origin).Value)
+		parts = append(parts, `"origin_ms":`+timetext.Millis(c.origin))
 	}
 	return "{" + strings.Join(parts, ",") + "}"
 }

@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit/renewal"
 	"fence/internal/textutil"
+	"fence/internal/timetext"
 )
 
 // defaultPreset is the preset that fence advise uses if none is given.
@@ -39,7 +40,7 @@ func (q inquiry) adviseOnFault(fault string) {
 	if q.isRefuted {
 		conflict = q.conflict
 	} else if !ok && q.retry > 0 && q.preset != "" {
-		conflict = "they do not allow renewals that are " + spoken(q.retry) + " apart"
+		conflict = "they do not allow renewals that are " + timetext.Rough(q.retry) + " apart"
 	}
 	if conflict != "" {
 		q.askForSettings(conflict)
@@ -78,7 +79,7 @@ func (q inquiry) faultToAsk(fault string) (length time.Duration, intro string) {
 	switch {
 	case q.fault == 0 && q.Cause == Unreachable && !q.failedTooLate() && q.deadline > 0 && q.a.Ending == Lost:
 		// It tried for that long.
-		return roundUp(q.deadline), "The outage lasted at least " + spoken(q.deadline) + ". Try your estimate"
+		return roundUp(q.deadline), "The outage lasted at least " + timetext.Rough(q.deadline) + ". Try your estimate"
 	case q.fault == 0:
 		length = cmp.Or(q.lease, presetLease(q.preset).Lasts)
 		if q.wasOvertaken() { // the lease ran out before the overlap began
@@ -93,9 +94,9 @@ func (q inquiry) faultToAsk(fault string) (length time.Duration, intro string) {
 	}
 	next := "For settings that survive it"
 	if q.condition != "" {
-		next = "If your lease is not " + spoken(q.lease) + ", run the audit again with --lease. Otherwise"
+		next = "If your lease is not " + timetext.Rough(q.lease) + ", run the audit again with --lease. Otherwise"
 	}
-	return roundUp(q.fault), fmt.Sprintf("The %s lasted up to %s. %s", fault, spoken(roundUp(q.fault)), next)
+	return roundUp(q.fault), fmt.Sprintf("The %s lasted up to %s. %s", fault, timetext.Rough(roundUp(q.fault)), next)
 }
 
 // askForSettings replaces the command, whose answer would be about settings that the log contradicts.

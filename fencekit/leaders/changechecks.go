@@ -11,6 +11,7 @@ import (
 	"fence/internal/display"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/internal/timetext"
 )
 
 // checkChange runs the checks that depend on what lies between two terms. It returns a doubt that affects the change,
@@ -218,7 +219,7 @@ func (s *Story) checkWait(c *Change) *doubt {
 	return s.addDoubt(doubt{Lock: a.Lock, Doubt: Doubt{checkCoverage,
 		fmt.Sprintf("%s waited for %s until %s, although no log shows a holder after %s", b.Host, b.Lock,
 			s.When(b.From), s.When(a.Latest)),
-		fmt.Sprintf("%s If the lease lasts longer than %s, give it with --lease.", remedy, spoken(lease))}})
+		fmt.Sprintf("%s If the lease lasts longer than %s, give it with --lease.", remedy, timetext.Rough(lease))}})
 }
 
 // checkClusters doubts a change between two hosts that each belong to a group of their own.

@@ -9,6 +9,7 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 )
 
 // The explanations in this file rest on what a host did before its loss, and when. Each only suggests its cause.
@@ -47,7 +48,7 @@ func (d diagnosis) byAttempts() bool {
 	}
 	d.conclude(Unreachable, false, fmt.Sprintf("%s noticed the trouble at %s (%s), %s before the loss. It kept trying "+
 		"to reconnect, so it was running, but it reached no server in time.", d.a.Host, d.When(first.At),
-		first.Place(), spoken(spent)), first)
+		first.Place(), timetext.Rough(spent)), first)
 	return true
 }
 
@@ -67,7 +68,7 @@ func (d diagnosis) byWait() bool {
 		return false
 	}
 	because := fmt.Sprintf("%s was still the owner at %s (%s). Its renewal failed %s later, "+
-		"which suggests a timeout.", d.a.Host, d.When(read.At), read.Place(), spoken(d.end-read.At))
+		"which suggests a timeout.", d.a.Host, d.When(read.At), read.Place(), timetext.Rough(d.end-read.At))
 	if still >= 0 {
 		because += fmt.Sprintf(" It was still the owner at %s, so nobody had taken the lease.", d.When(after[still].At))
 		d.Evidence = append(d.Evidence, after[still].Seq)
@@ -93,7 +94,7 @@ func (d diagnosis) byDeadline() bool {
 		return false
 	}
 	d.conclude(Unreachable, false, fmt.Sprintf("%s gave up %s after its next renewal was due, which suggests a "+
-		"timeout. That was before the expiry%s.", d.a.Host, spoken(wait), d.against()), renewal)
+		"timeout. That was before the expiry%s.", d.a.Host, timetext.Rough(wait), d.against()), renewal)
 	return true
 }
 
@@ -122,7 +123,7 @@ func (d diagnosis) byChallenge() bool {
 	}
 	rival := f.First("rival")
 	because := fmt.Sprintf("%s was running: %s before the loss, it rejected a vote request from %s (%s). "+
-		"That peer's newer term then forced it to step down.", d.a.Host, spoken(d.end-f.At), rival, f.Place())
+		"That peer's newer term then forced it to step down.", d.a.Host, timetext.Rough(d.end-f.At), rival, f.Place())
 	absence := slices.IndexFunc(d.facts, func(x fact) bool {
 		return x.kind == silenceSign && x.At <= f.At && x.At >= f.At-longestCondition &&
 			strings.Contains(x.First("said"), rival)
@@ -130,7 +131,8 @@ func (d diagnosis) byChallenge() bool {
 	if absence >= 0 {
 		silence := d.facts[absence]
 		d.Evidence = append(d.Evidence, silence.Seq)
-		because += fmt.Sprintf(" That peer had stopped answering %s earlier (%s).", spoken(f.At-silence.span().from),
+		because += fmt.Sprintf(" That peer had stopped answering %s earlier (%s).",
+			timetext.Rough(f.At-silence.span().from),
 			silence.Place())
 	} else {
 		because += " That peer had lost contact with the leader, perhaps because it was cut off or paused."
@@ -171,13 +173,13 @@ func (d diagnosis) byIntrusion() bool {
 	}
 	if d.mayHavePreempted(t) {
 		d.askForEarlierLines(fmt.Sprintf("%s gave way %s after it took over (%s). It had not heard the leader, or it "+
-			"had preempted that host.", t.Host, spoken(t.To-t.From), last.Place()), first, last)
+			"had preempted that host.", t.Host, timetext.Rough(t.To-t.From), last.Place()), first, last)
 		return true
 	}
 	d.describeIntrusion(t)
 	d.conclude(Unheard, false, fmt.Sprintf("%s took over because it had not heard the leader for a lease or more%s. "+
 		"It gave way %s later, when it heard the leader again (%s). Unless that host had stopped meanwhile, both led.",
-		t.Host, d.against(), spoken(t.To-t.From), last.Place()), first, last)
+		t.Host, d.against(), timetext.Rough(t.To-t.From), last.Place()), first, last)
 	return true
 }
 
@@ -257,7 +259,7 @@ func (d diagnosis) byThrottling() bool {
 		return false
 	}
 	d.conclude(Throttled, false, fmt.Sprintf("A request of %s waited %s for the client's own rate limiter (%s)%s. A "+
-		"pause during that wait would be logged the same way.", d.a.Host, spoken(wait.length), wait.Place(),
+		"pause during that wait would be logged the same way.", d.a.Host, timetext.Rough(wait.length), wait.Place(),
 		d.against()), wait.Event)
 	return true
 }

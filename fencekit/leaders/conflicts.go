@@ -8,6 +8,7 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 )
 
 // checkLease compares a lease that the log does not give with the holder's renewals.
@@ -28,13 +29,14 @@ func (q *inquiry) checkLease() {
 		conflict = cmp.Or(q.slowRenewals(renewals), q.lateExpiry(last))
 	case q.about.Lease == 0 || q.leaseInLog(q.a) > 0:
 	case q.retry >= q.lease:
-		conflict = fmt.Sprintf("renewals are %s apart, too far for a --lease of %s", spoken(q.retry), spoken(q.lease))
+		conflict = fmt.Sprintf("renewals are %s apart, too far for a --lease of %s", timetext.Rough(q.retry),
+			timetext.Rough(q.lease))
 	case q.a.renews:
 		host, at := q.nextLeader(last)
 		if host != "" && at-last.At+q.log.Header.Doubt.Skew+q.log.Header.Doubt.Resolution < q.lease*9/10 {
 			q.shorterLease = min(at-last.At, cmp.Or(q.program().Lease, Never))
 			conflict = fmt.Sprintf("%s led %s after the last renewal, too soon for a --lease of %s if the clocks "+
-				"agree", host, spoken(at-last.At), spoken(q.lease))
+				"agree", host, timetext.Rough(at-last.At), timetext.Rough(q.lease))
 		}
 	}
 	if conflict != "" {
@@ -86,8 +88,8 @@ func (q inquiry) slowRenewals(renewals []trace.Event) string {
 	for i := 1; i < len(renewals); i++ {
 		interval := renewals[i].At - renewals[i-1].At
 		if isRenewal(renewals[i-1]) && interval >= q.lease && interval < mostRaised*q.lease {
-			return fmt.Sprintf("renewals are %s apart (%s), too far for the default of %s", spoken(interval),
-				renewals[i].Place(), spoken(q.lease))
+			return fmt.Sprintf("renewals are %s apart (%s), too far for the default of %s", timetext.Rough(interval),
+				renewals[i].Place(), timetext.Rough(q.lease))
 		}
 	}
 	return ""
@@ -104,7 +106,7 @@ func (q inquiry) lateExpiry(renewal trace.Event) string {
 		}
 		if e.First("leader") == q.a.Host && e.At-renewal.At > q.lease*3/2 {
 			return fmt.Sprintf("the lock was still held %s after the last renewal (%s), too long for the default of %s",
-				spoken(e.At-renewal.At), e.Place(), spoken(q.lease))
+				timetext.Rough(e.At-renewal.At), e.Place(), timetext.Rough(q.lease))
 		}
 	}
 	return ""
@@ -128,5 +130,5 @@ func (q inquiry) longFailures() string {
 		return ""
 	}
 	return fmt.Sprintf("requests failed for %s before the loss, which suggests a deadline above %s",
-		spoken(q.a.lostAt()-start), spoken(q.deadline))
+		timetext.Rough(q.a.lostAt()-start), timetext.Rough(q.deadline))
 }

@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 )
 
 // A downtime is a period in which a lock's holder was not a working primary. Patroni renews its lock while it stops,
@@ -106,11 +107,11 @@ func (s *Story) longestInterruption() (sentence string) {
 func (d downtime) spoken() string {
 	switch {
 	case d.isOpen:
-		return spoken(d.length()) + " or more"
+		return timetext.Rough(d.length()) + " or more"
 	case roleOf(d.start) == resigns: // PostgreSQL works on until a checkpoint has finished
-		return "up to " + spoken(d.length())
+		return "up to " + timetext.Rough(d.length())
 	}
-	return "about " + spoken(d.length())
+	return "about " + timetext.Rough(d.length())
 }
 
 func (s *Story) describeDowntime(d downtime) string {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/timetext"
 )
 
 // With ReleaseOnCancel, client-go logs a failed renewal, waits up to another renew deadline for the release of the
@@ -86,7 +87,7 @@ func (q inquiry) explainLateExit() {
 		return
 	}
 	late := fmt.Sprintf("%s logged the loss at %s, but kept running for another %s.", q.a.Host, q.When(q.a.lostAt()),
-		spoken(q.a.To-q.a.lostAt()))
+		timetext.Rough(q.a.To-q.a.lostAt()))
 	q.Because = late + " " + q.Because
 	if !q.program().isClientGo() || q.Cause == Clean {
 		return

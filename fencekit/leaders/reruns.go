@@ -8,6 +8,7 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 )
 
 // longestDelay is the longest time between two starts of a job that may belong to one tick.
@@ -121,17 +122,18 @@ func (s *Story) explainRerun(c *Change, plan schedule) {
 	a, b := c.From, c.To
 	c.Cause, c.Proven = RanTwice, plan.period > 0
 	c.setHeadline(fmt.Sprintf("%s ran twice for one scheduled time: on %s at %s, and %s later on %s.",
-		a.Lock, a.Host, s.When(a.From), spoken(b.From-a.From), b.Host), "The runs did not overlap.")
+		a.Lock, a.Host, s.When(a.From), timetext.Rough(b.From-a.From), b.Host), "The runs did not overlap.")
 	c.Because = fmt.Sprintf("%s finished after %s, so the lock was free again when %s tried.", a.Host,
-		spoken(a.To-a.From), b.Host)
+		timetext.Rough(a.To-a.From), b.Host)
 	below := "the job's period"
 	if plan.period > 0 {
-		period := spoken(cmp.Or(plan.period.Round(time.Second), plan.period))
+		period := timetext.Rough(cmp.Or(plan.period.Round(time.Second), plan.period))
 		c.Because += fmt.Sprintf(" A host tries about every %s.", period)
 		below += " of " + period
 	} else {
 		c.Because += " The logs do not show the job's period, but such close starts suggest a double run."
 	}
 	c.Remedy = append(slices.Clone(s.programOf(a).Remedies[RanTwice]), fmt.Sprintf(
-		"Hold the lock for well over the %s between these starts, and for less than %s.", spoken(b.From-a.From), below))
+		"Hold the lock for well over the %s between these starts, and for less than %s.", timetext.Rough(b.From-a.From),
+		below))
 }

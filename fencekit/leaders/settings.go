@@ -9,6 +9,7 @@ import (
 
 	"fence/internal/input/duration"
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 )
 
 // A timing holds the settings under which a term ran. Each comes from the log, from the user or from a default.
@@ -63,8 +64,8 @@ func (s *Story) timingOf(t *Term) timing {
 	case !g.knowsDeadline:
 		g.deadline = scaled(preset.Deadline, cmp.Or(g.lease, preset.Lasts), preset.Lasts)
 	case !g.knowsLease && g.lease > 0 && g.deadline >= g.lease:
-		g.conflict = fmt.Sprintf("a deadline of %s needs more than the default of %s", spoken(g.deadline),
-			spoken(g.lease))
+		g.conflict = fmt.Sprintf("a deadline of %s needs more than the default of %s", timetext.Rough(g.deadline),
+			timetext.Rough(g.lease))
 		g.lease = scaled(preset.Lasts, g.deadline, preset.Deadline).Round(time.Second)
 	}
 	return g
@@ -133,9 +134,9 @@ func (q inquiry) against() string {
 	case q.lease == 0 || q.conflict != "":
 		return ""
 	case q.knowsLease:
-		return "; the lease lasts " + spoken(q.lease)
+		return "; the lease lasts " + timetext.Rough(q.lease)
 	}
-	return "; by default the lease lasts " + spoken(q.lease)
+	return "; by default the lease lasts " + timetext.Rough(q.lease)
 }
 
 // mostRaised is the largest factor by which people are assumed to raise a default lease.
@@ -161,7 +162,7 @@ func (q inquiry) questionDefault() {
 	switch {
 	case trial.Cause == q.Cause:
 	case q.conflict == "":
-		q.condition = " (assuming a lease of " + spoken(q.lease) + ")"
+		q.condition = " (assuming a lease of " + timetext.Rough(q.lease) + ")"
 		q.Because += " A longer lease could change the cause; give yours with --lease."
 	default:
 		q.diagnosis().conclude(Unknown, false, "The cause depends on the lease, which is not known: "+q.conflict+".")
@@ -174,11 +175,11 @@ func (s *Story) noteUnusedSettings() {
 	for _, t := range s.Terms {
 		lease := s.leaseInLog(t)
 		if lease > 0 && s.about.Lease > 0 && (lease-s.about.Lease).Abs() > lease/100 {
-			s.notef("--lease is not used for %s, whose log gives a lease of %s", t.Host, spoken(lease))
+			s.notef("--lease is not used for %s, whose log gives a lease of %s", t.Host, timetext.Rough(lease))
 			return
 		}
 		if lease > 0 && s.about.Deadline >= lease {
-			s.notef("--deadline must be shorter than the lease of %s that %s logged", spoken(lease), t.Host)
+			s.notef("--deadline must be shorter than the lease of %s that %s logged", timetext.Rough(lease), t.Host)
 			return
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"fence/internal/timetext"
 )
 
 // jitter is how far the lines of one process may be out of order, because a thread takes the time before it writes.
@@ -116,7 +118,7 @@ func (s *clockStep) doubt(of *stream) doubt {
 	d := doubt{Hosts: []string{of.host}, Slack: 2 * s.back, Scrambled: s.scrambles,
 		StepAt: before(s.line.stamp, of.last.at)}
 	d.Check = checkClocks
-	d.Reason = fmt.Sprintf("the time of %s goes back by %s at %s", of.host, spoken(s.back), s.line.place())
+	d.Reason = fmt.Sprintf("the time of %s goes back by %s at %s", of.host, timetext.Rough(s.back), s.line.place())
 	d.Remedy = "If its clock was set back, give only the lines on one side of that step. If several files were " +
 		"joined, give them separately."
 	if s.back > time.Minute {

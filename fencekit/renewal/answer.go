@@ -9,6 +9,7 @@ import (
 
 	"fence/internal/ratetext"
 	"fence/internal/textutil"
+	"fence/internal/timetext"
 )
 
 // Answer says in a paragraph each whether the lease holds, what loses it, and what was not considered. The
@@ -44,7 +45,7 @@ func (a *Advice) verdictOnCounted() string {
 	case enough && a.dependsOnKind():
 		return fmt.Sprintf("Whether the lease holds depends on the kind of outage. If %s, "+
 			"it is lost at most %s times a year (95 %% confidence).", a.outageKind().condition(),
-			Yearly(ratetext.RoundUp(lost.High)))
+			ratetext.Number(ratetext.RoundUp(lost.High)))
 	case a.HasOnlyLimits(lost):
 		return a.verdictOnLimits()
 	case lost.High == 0:
@@ -77,11 +78,12 @@ func (a *Advice) verdictOnCounted() string {
 	}
 	text += ". It is lost to " + textutil.Join(causes, "and")
 	switch least := a.Options[0].Least; {
-	case Yearly(least) != Yearly(lost.Estimate):
+	case ratetext.Number(least) != ratetext.Number(lost.Estimate):
 		return fmt.Sprintf("%s between %s and %s times a year. The rate is a range because the recording has no "+
 			"exact durations. The 95 %% confidence interval is %s to %s times a year.",
-			text, Yearly(least), Yearly(lost.Estimate), Yearly(lost.Low), Yearly(lost.High))
-	case Yearly(lost.Low) == Yearly(lost.High):
+			text, ratetext.Number(least), ratetext.Number(lost.Estimate), ratetext.Number(lost.Low),
+			ratetext.Number(lost.High))
+	case ratetext.Number(lost.Low) == ratetext.Number(lost.High):
 		return fmt.Sprintf("%s about %s.", text, ratetext.Often(lost.Estimate))
 	case all.most.events < 0.5 && all.exact < 1:
 		return fmt.Sprintf("%s perhaps %s. The lease could be lost as often as %s (95 %% confidence).", text,
@@ -89,7 +91,7 @@ func (a *Advice) verdictOnCounted() string {
 	}
 	return fmt.Sprintf("%s about %s. The 95 %% confidence interval is %s to %s times a year.",
 		text, ratetext.Often(lost.Estimate),
-		Yearly(lost.Low), Yearly(lost.High))
+		ratetext.Number(lost.Low), ratetext.Number(lost.High))
 }
 
 // dependsOnKind reports whether outages in which requests fail would change the verdict.
@@ -109,7 +111,7 @@ func (a *Advice) aboutStepDowns(o Option) string {
 		return ""
 	}
 	about, without := "about", "for an unbounded time"
-	if Yearly(o.Least) != Yearly(o.Lost.Estimate) {
+	if ratetext.Number(o.Least) != ratetext.Number(o.Lost.Estimate) {
 		about = "up to"
 	}
 	if !math.IsNaN(o.Without) {
@@ -124,7 +126,8 @@ func (a *Advice) aboutStepDowns(o Option) string {
 	}
 	return fmt.Sprintf("%s %s %s. The 95 %% confidence interval is %s to %s times a year. "+
 		"These step-downs leave no leader %s. A fence does not help with step-downs.",
-		event, about, ratetext.Often(o.StepDowns.Estimate), Yearly(o.StepDowns.Low), Yearly(o.StepDowns.High), without)
+		event, about, ratetext.Often(o.StepDowns.Estimate), ratetext.Number(o.StepDowns.Low),
+		ratetext.Number(o.StepDowns.High), without)
 }
 
 // notCounted returns a sentence that lists the faults which the figures leave out.
@@ -145,7 +148,7 @@ func (a *Advice) notCounted() string {
 		all = append(all, "back-to-back outages ("+a.outages.whyUntimed()+")")
 	}
 	if a.Lease.LimitsWork() && a.Lease.Work.IsZero() {
-		all = append(all, "work that takes more than "+Span(a.Lease.Section)+" (--section)")
+		all = append(all, "work that takes more than "+ratetext.Span(a.Lease.Section)+" (--section)")
 	}
 	if cmp.Or(a.Proposed, &a.Lease).missesDeadline(a.Longest) {
 		all = append(all, "pauses during a renewal request")
@@ -175,7 +178,7 @@ func (a *Advice) assumedOutages() string {
 	}
 	if len(a.today.outages.lost) == 0 && a.Lease.Section > 0 && !a.Lease.Served {
 		return "An outage can take the lock only from work that outlasts the lease. If you hold it for longer than " +
-			Span(a.Lease.Section) + ", give --section."
+			ratetext.Span(a.Lease.Section) + ", give --section."
 	}
 	other := a.outageKind().opposite()
 	result := "no recorded fault ends the lease"
@@ -253,11 +256,12 @@ func (a *Advice) Proposal() (text, price string) {
 func (l *Lease) extension() string {
 	switch {
 	case l.usesKeepAlive():
-		return "This assumes " + l.rules().keepAlive.name + ", which extends the lock every " + Seconds(l.Retry) +
+		return "This assumes " + l.rules().keepAlive.name + ", which extends the lock every " +
+			timetext.Seconds(l.Retry) +
 			". It stops after one failed extension."
 	case l.canPaste() && l.Retry > 0 && l.rules().preset.Retry == 0:
 		return "Your own code must " + cmp.Or(l.rules().extendCall, "extend the lock") + " at least every " +
-			Seconds(l.Retry) + "."
+			timetext.Seconds(l.Retry) + "."
 	}
 	return ""
 }
@@ -269,7 +273,7 @@ func (a *Advice) unproven() string {
 	if a.pauses.records != nil && a.outages.records == nil && a.Lease.Work.IsZero() {
 		survived, exception = "every recorded pause", " between renewals"
 		if len(a.pauses.records) == 1 { // of several recordings, the shortest may decide
-			recorded = "covers only " + Span(a.Over)
+			recorded = "covers only " + ratetext.Span(a.Over)
 		}
 	}
 	if a.Proposed.missesDeadline(a.Longest) {
@@ -302,16 +306,16 @@ func (a *Advice) whyNoSettings() string {
 
 // price says what proposed settings cost, given their takeover time and that of the current ones.
 func (l *Lease) price(current *Lease, takeover, currentTakeover time.Duration) string {
-	text := "With these settings, replacing a crashed leader takes " + Span(takeover)
+	text := "With these settings, replacing a crashed leader takes " + ratetext.Span(takeover)
 	if l.Retry == 0 { // a lease that is never renewed guards a job, and has no leader
-		text = "With these settings, the job of a crashed worker is blocked for " + Span(takeover)
+		text = "With these settings, the job of a crashed worker is blocked for " + ratetext.Span(takeover)
 	}
 	if l.Lasts != current.Lasts {
-		text += ", instead of " + Span(currentTakeover)
+		text += ", instead of " + ratetext.Span(currentTakeover)
 	}
 	if l.MaxSection != current.MaxSection {
-		text += fmt.Sprintf(". A consumer that hangs keeps its partitions for %s, instead of %s", Span(l.MaxSection),
-			Span(current.MaxSection))
+		text += fmt.Sprintf(". A consumer that hangs keeps its partitions for %s, instead of %s",
+			ratetext.Span(l.MaxSection), ratetext.Span(current.MaxSection))
 	}
 	return text + "."
 }
@@ -369,7 +373,7 @@ func (a *Advice) withoutLongPauses() string {
 	case years < 1:
 		more = " A recording of three years with no such pause would lower that limit to once a year."
 	}
-	opening := "This recording cannot show whether a lease of " + Seconds(a.Lease.Lasts) + " needs a fence"
+	opening := "This recording cannot show whether a lease of " + timetext.Seconds(a.Lease.Lasts) + " needs a fence"
 	if years >= 1/cmp.Or(a.Target, 1) && !a.doubted() {
 		opening = "You need no fence for the pauses that were recorded"
 	}
@@ -378,11 +382,5 @@ func (a *Advice) withoutLongPauses() string {
 		absent = "The pauses within one " + a.Lease.jobName() + " never added up to"
 	}
 	return fmt.Sprintf("%s. %s %s in the %s recorded. Stale writes could still happen as often as every %s.%s",
-		opening, absent, Span(a.today.pauses.both.least()), Span(a.Over), ratetext.Years(years), more)
+		opening, absent, ratetext.Span(a.today.pauses.both.least()), ratetext.Span(a.Over), ratetext.Years(years), more)
 }
-
-// Yearly writes a rate with two digits.
-func Yearly(x float64) string { return ratetext.Number(x) }
-
-// Span writes a length of time in its largest fitting unit, to two or three digits.
-func Span(d time.Duration) string { return ratetext.Span(d) }

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/recordings"
 	"fence/internal/display"
 	"fence/internal/input/filename"
+	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -76,7 +77,7 @@ func describeOmissions(all []dist.Omission, threshold time.Duration, noun string
 	all = sliceutil.Where(all, func(o dist.Omission) bool { return threshold != never && o.Longest >= threshold })
 	slices.SortStableFunc(all, func(a, b dist.Omission) int { return cmp.Compare(b.Longest, a.Longest) })
 	return sliceutil.Map(all, func(o dist.Omission) string {
-		length := "up to " + Span(o.Longest)
+		length := "up to " + ratetext.Span(o.Longest)
 		if o.Longest == recordings.Unbounded {
 			length = "any length"
 		}

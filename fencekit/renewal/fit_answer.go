@@ -13,6 +13,7 @@ import (
 	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/internal/timetext"
 )
 
 // This file words an answer that rests on a fitted tail.
@@ -46,7 +47,7 @@ func (a *Advice) fitCaveat() string {
 		if v.Estimate == 0 { // as the tables of such an answer have it
 			v.High = ratetext.RoundUp(v.High)
 		}
-		return Yearly(v.High)
+		return ratetext.Number(v.High)
 	}
 	text := textutil.Capitalize(notes.AssumedFit) + ". Without the fit, the upper limit is " + limit(a.today) +
 		" losses a year"
@@ -96,7 +97,8 @@ func (a *Advice) fenceOnLimits() string {
 	case stale.High <= cmp.Or(a.Target, 1) && !a.doubted():
 		return "You need no fence for pauses like those that were recorded. " + rate
 	}
-	return "This recording cannot show whether a lease of " + Seconds(a.Lease.Lasts) + " needs a fence. " + rate
+	return "This recording cannot show whether a lease of " + timetext.Seconds(a.Lease.Lasts) +
+		" needs a fence. " + rate
 }
 
 // aboutFits returns a blank and a sentence on the fitted tails, or "" if there are none.
@@ -107,7 +109,7 @@ func (e *evidence) aboutFits(plural string) string {
 		return ""
 	case 1:
 		return fmt.Sprintf(" A tail was fitted to %s %s above %s.", textutil.Grouped(count), plural,
-			Span(e.fits[0].tail.threshold))
+			ratetext.Span(e.fits[0].tail.threshold))
 	}
 	return fmt.Sprintf(" Tails were fitted to %s long %s.", textutil.Grouped(count), plural)
 }

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/interval"
 	"fence/internal/arith"
 	"fence/internal/colname"
+	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
@@ -155,7 +156,7 @@ func (a *Advice) ByLength() (frame.Frame, error) {
 	if a.pauses.records != nil && paused != never {
 		for _, end := range []float64{0, top} {
 			at, none := interval.Interval{Estimate: end, Low: end, High: end}, math.NaN()
-			rows = append(rows, row{mark + Span(paused), paused,
+			rows = append(rows, row{mark + ratetext.Span(paused), paused,
 				Option{Stale: at, Lost: interval.Interval{Estimate: none, Low: none, High: none}}})
 		}
 	}

@@ -176,18 +176,6 @@ func TestWrongQuestions(t *testing.T) {
 	}
 }
 
-func TestSpan(t *testing.T) {
-	if got := Seconds(19798 * time.Millisecond); got != "19.798 s" {
-		t.Errorf("got %s", got)
-	}
-	for d, want := range map[time.Duration]string{0: "0 ms", 1500 * time.Microsecond: "1.5 ms", 12612 * time.Millisecond: "12.6 s", 90 * time.Second: "90 s",
-		3 * time.Minute: "3 min", 90 * time.Minute: "90 min", 90 * 24 * time.Hour: "90 days", 200 * 24 * time.Hour: "6.6 months", 3 * Year: "3 years", 250 * Year: "250 years"} {
-		if got := Span(d); got != want {
-			t.Errorf("%v: got %q, want %q", d, got, want)
-		}
-	}
-}
-
 // exactly returns a preset for the modelled client alone.
 func exactly(t *testing.T, name string) Lease {
 	l := preset(t, name)

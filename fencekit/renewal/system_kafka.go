@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 )
 
 // kafka follows HeartbeatThread in AbstractCoordinator.java, which never stops a consumer that is cut off.
@@ -67,7 +68,7 @@ func kafkaLimit(l *Lease) outsideLimit {
 		return outsideLimit{}
 	}
 	return outsideLimit{requires: "the brokers allow this session timeout",
-		text: "By default the brokers refuse a session of " + Seconds(l.Lasts) + ". They allow 6 s " +
+		text: "By default the brokers refuse a session of " + timetext.Seconds(l.Lasts) + ". They allow 6 s " +
 			"(group.min.session.timeout.ms) to 30 min (group.max.session.timeout.ms)."}
 }
 

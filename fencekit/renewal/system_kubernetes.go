@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"fence/internal/timetext"
 )
 
 func kubernetes() *system {
@@ -71,7 +73,7 @@ func clientGo(format string, write func(time.Duration) string, destination strin
 			counted := l.Lasts.Truncate(time.Second)
 			f.add(counted < l.Deadline, "lease = %v: is below deadline = %v when rounded down to whole seconds. "+
 				"The other replicas wait only %s, so one of them leads before the holder stops",
-				l.Lasts, l.Deadline, Seconds(counted))
+				l.Lasts, l.Deadline, timetext.Seconds(counted))
 		},
 		grant: func(l *Lease, changed *lines) {
 			if counted := l.Lasts.Truncate(time.Second); counted != l.Lasts && counted > l.Retry {

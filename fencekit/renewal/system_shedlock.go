@@ -2,6 +2,8 @@ package renewal
 
 import (
 	"time"
+
+	"fence/internal/timetext"
 )
 
 // shedLock follows ShedLock's README, KeepAliveLockProvider.java and LockConfiguration.java.
@@ -39,7 +41,7 @@ func shedLock() *system {
 				return outsideLimit{}
 			}
 			return outsideLimit{requires: "your own code extends it",
-				text: provider.name + " refuses a lockAtMostFor below " + Seconds(provider.shortest) + "."}
+				text: provider.name + " refuses a lockAtMostFor below " + timetext.Seconds(provider.shortest) + "."}
 		},
 		shortest: func(l *Lease) time.Duration {
 			if l.usesKeepAlive() {

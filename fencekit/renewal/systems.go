@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"fence/internal/ratetext"
 	"fence/internal/textutil"
 )
 
@@ -98,7 +99,7 @@ func (s *system) longestLease() time.Duration { return cmp.Or(s.longest, longest
 
 // leaseLimit describes longestLease.
 func (s *system) leaseLimit() string {
-	return "a lease of " + Span(s.longestLease()) + " (" + cmp.Or(s.limitName, "the longest possible") + ")"
+	return "a lease of " + ratetext.Span(s.longestLease()) + " (" + cmp.Or(s.limitName, "the longest possible") + ")"
 }
 
 func (l *Lease) outsideLimit() outsideLimit {

@@ -7,6 +7,7 @@ import (
 
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/internal/timetext"
 	"fence/internal/usererr"
 )
 
@@ -94,7 +95,8 @@ func (l *Lease) ifRuledOut(proposed *Lease, search func(*Lease) *Lease) (text st
 		}
 		if other := l.without(v).searchWorstCase(search); other != nil && other.Lasts < shortest {
 			shortest = other.Lasts
-			text = "If --client-option " + v.option() + " applies, a lease of " + Seconds(shortest) + " is enough."
+			text = "If --client-option " + v.option() + " applies, a lease of " + timetext.Seconds(shortest) +
+				" is enough."
 		}
 	}
 	return text
@@ -150,8 +152,8 @@ func (l *Lease) variantRisks(g *Lease, c concern) (all []risk) {
 		})
 		r.Remedy = l.recommend("There, use ", r.fix)
 		if r.fix != nil && r.Severity == MayLose && r.fix.Deadline > g.Deadline {
-			r.Remedy = "There, use a " + l.deadlineName() + " of " + Seconds(r.fix.Deadline) + " and a " +
-				l.leaseName() + " of at least " + Seconds(r.fix.Lasts) + "."
+			r.Remedy = "There, use a " + l.deadlineName() + " of " + timetext.Seconds(r.fix.Deadline) + " and a " +
+				l.leaseName() + " of at least " + timetext.Seconds(r.fix.Lasts) + "."
 		}
 		all = append(all, r)
 	}
@@ -176,7 +178,7 @@ func (l *Lease) recommend(opening string, fix *Lease) string {
 	if fix == nil {
 		return opening + "a shorter " + l.deadlineName() + "."
 	}
-	return opening + "a " + l.leaseName() + " of " + Seconds(fix.Lasts) + "."
+	return opening + "a " + l.leaseName() + " of " + timetext.Seconds(fix.Lasts) + "."
 }
 
 func (l *Lease) leaseName() string    { return cmp.Or(l.rules().leaseName, "lease") }
@@ -189,6 +191,6 @@ func (l *Lease) withOwnPeriod() *system {
 	s.hazards = append(slices.Clone(s.hazards), hazard{Risk: Risk{Name: "other-client",
 		Severity: MayLose, Text: "The figures assume another client, because " + s.behavior.client +
 			" derives the renewal period from the lease."}})
-	s.renewals, s.paste, s.behavior.client = 0, nil, "renewals every "+Seconds(l.Retry)
+	s.renewals, s.paste, s.behavior.client = 0, nil, "renewals every "+timetext.Seconds(l.Retry)
 	return &s
 }

@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/dist"
 	"fence/fencekit/frame"
 	"fence/fencekit/recordings"
+	"fence/internal/ratetext"
 )
 
 // roughAdvice uses few samples. They suffice for faults that lose the lease always or never: with the defaults of
@@ -67,7 +68,7 @@ func TestVerdictsOnSmallRecordings(t *testing.T) {
 		{Question{Stops: bucket(minute, recordings.Unbounded), Target: 4}, 2, 2, "2 fell into|No settings survive"},
 		{Question{Outages: long}, 1, 1, "lost to outages|steps down about|outages alone|pauses (--pauses)"},
 		{Question{Outages: bucket(second, minute)}, 0, 2, "steps down up to|back-to-back outages"},
-		{Question{Outages: slices.Concat(long, short)}, 0.5, 0.5, "on 2 servers|2 outages in " + Span(Year)},
+		{Question{Outages: slices.Concat(long, short)}, 0.5, 0.5, "on 2 servers|2 outages in " + ratetext.Span(Year)},
 		{Question{Outages: hourly(9 * second), Target: 4, OutageKind: "hold"}, 0, 0,
 			"depends on the kind|kind lose), the lease is lost"},
 		{Question{Stops: long, Outages: long}, 2, 2, "pauses and outages|1 of at least"},

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"fence/fencekit/frame"
 	"fence/fencekit/trace"
@@ -193,6 +192,3 @@ func (t *teller) drop(e *trace.Event) {
 	fields = appendWord(fields, "type", x.kind)
 	t.add(e, trace.KindDrop, append(fields, trace.S("reason", e.First("reason"))))
 }
-
-// millis writes a time as logs do, with its unit.
-func millis(d time.Duration) string { return trace.D("", d).Value + " ms" }

@@ -13,6 +13,7 @@ import (
 
 	"fence/internal/display"
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 )
 
 func init() {
@@ -357,7 +358,7 @@ func firstTick(from, step time.Duration) time.Duration {
 // tickLabel is a time on the axis: whole units, or milliseconds with their decimals, as logs and tables have them.
 func tickLabel(t, unit time.Duration) string {
 	if unit < time.Millisecond {
-		return string(appendMillis(nil, t))
+		return timetext.Millis(t)
 	}
 	return strconv.FormatInt(int64(t/unit), 10)
 }

@@ -13,6 +13,7 @@ import (
 	"fence/internal/input/jsonobject"
 	"fence/internal/input/textfile"
 	"fence/internal/jsonio"
+	"fence/internal/timetext"
 )
 
 // Version is the version of the log format that this package reads and writes.
@@ -32,7 +33,7 @@ func N(key string, value int64) Field { return Field{key, strconv.FormatInt(valu
 
 // D returns the field key=value for a duration, in milliseconds and exact to the nanosecond: 1.5 ms is 1.5.
 func D(key string, value time.Duration) Field {
-	return Field{key, string(appendMillis(nil, value))}
+	return Field{key, timetext.Millis(value)}
 }
 
 // Event is one thing that one actor did or that happened to it.
@@ -336,23 +337,7 @@ func (l *Log) Equal(o *Log) bool {
 
 const nanosPerMilli = 1_000_000
 
-// appendMillis appends d in milliseconds: an integer part, and as many of six decimals as are needed.
-func appendMillis(b []byte, d time.Duration) []byte {
-	magnitude := uint64(d)
-	if d < 0 {
-		b = append(b, '-')
-		magnitude = -magnitude // right for the smallest duration too, which has no positive twin
-	}
-	b = strconv.AppendUint(b, magnitude/nanosPerMilli, 10)
-	rest := magnitude % nanosPerMilli
-	if rest == 0 {
-		return b
-	}
-	digits := strconv.FormatUint(nanosPerMilli+rest, 10)[1:]
-	return append(append(b, '.'), strings.TrimRight(digits, "0")...)
-}
-
-// parseMillis is the inverse of appendMillis; it also takes a plus sign and trailing zeros.
+// parseMillis is the inverse of timetext.Millis; it also takes a plus sign and trailing zeros.
 func parseMillis(s string) (time.Duration, error) {
 	digits, negative := s, false
 	if s != "" && (s[0] == '-' || s[0] == '+') {

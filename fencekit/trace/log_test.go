@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"fence/internal/timetext"
 )
 
 func TestMillis(t *testing.T) {
@@ -24,9 +26,9 @@ func TestMillis(t *testing.T) {
 		{math.MaxInt64, "9223372036854.775807"},
 		{math.MinInt64, "-9223372036854.775808"},
 	} {
-		got := string(appendMillis(nil, tc.d))
+		got := timetext.Millis(tc.d)
 		if got != tc.want {
-			t.Errorf("appendMillis(%d) = %s, want %s", tc.d, got, tc.want)
+			t.Errorf("Millis(%d) = %s, want %s", tc.d, got, tc.want)
 		}
 		back, err := parseMillis(got)
 		if err != nil || back != tc.d {
@@ -39,7 +41,7 @@ func TestMillisRoundTripOfRandomDurations(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 20000 {
 		d := time.Duration(r.Uint64() >> r.IntN(64))
-		back, err := parseMillis(string(appendMillis(nil, d)))
+		back, err := parseMillis(timetext.Millis(d))
 		if err != nil || back != d {
 			t.Fatalf("%d comes back as %d, %v", d, back, err)
 		}

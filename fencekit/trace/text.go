@@ -12,6 +12,7 @@ import (
 	"fence/internal/input/duration"
 	"fence/internal/input/textfile"
 	"fence/internal/input/timestamp"
+	"fence/internal/timetext"
 	"fence/internal/usererr"
 )
 
@@ -108,13 +109,13 @@ func checkWord(what, word string) error {
 // appendEvent appends the line of e. When a field of the story itself is named clock and comes first, the actor's
 // clock is written before it in any case, so that the first clock= of a line is never in doubt.
 func appendEvent(b []byte, e Event) []byte {
-	b = append(appendMillis(b, e.At), " | "...)
+	b = append(timetext.AppendMillis(b, e.At), " | "...)
 	b = append(appendWord(b, e.Actor, ""), " | "...)
 	b = appendWord(b, string(e.Kind), "")
 	separator := " | "
 	if e.Clock != e.At || len(e.Fields) > 0 && e.Fields[0].Key == clockKey {
 		b = append(b, separator+clockKey+"="...)
-		b = appendMillis(b, e.Clock)
+		b = timetext.AppendMillis(b, e.Clock)
 		separator = " "
 	}
 	for _, f := range e.Fields {

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"fence/internal/timetext"
 )
 
 // When writes an instant of the log for a sentence, in the way that the log's own file does: "150000 ms", "12:02:30" or
@@ -14,7 +16,7 @@ func (l *Log) When(at time.Duration) string {
 	case origin.IsZero() && l.Header.InSeconds:
 		return fmt.Sprintf("%.3f s", at.Round(time.Millisecond).Seconds())
 	case origin.IsZero():
-		return string(appendMillis(nil, at)) + " ms"
+		return timetext.Millis(at) + " ms"
 	case !origin.HasDate() && at >= day:
 		return fmt.Sprintf("%s on day %d", origin.Add(at), 1+at/day+(at%day+origin.OfDay())/day)
 	default:

@@ -18,12 +18,41 @@ func Scientific(x float64) string {
 	if x == 0 {
 		return "0"
 	}
-	digits, power, _ := strings.Cut(strconv.FormatFloat(x, 'e', 1, 64), "e")
-	n, err := strconv.Atoi(power)
-	if err != nil || n == 0 { // NaN and the infinities have no exponent
+	digits, power := twoDigits(x)
+	if power == 0 {
 		return digits
 	}
-	return digits + "e" + strconv.Itoa(n)
+	return digits + "e" + strconv.Itoa(power)
+}
+
+// twoDigits splits x into two digits, such as "3.0", and a power of ten.
+func twoDigits(x float64) (digits string, power int) {
+	digits, exponent, _ := strings.Cut(strconv.FormatFloat(x, 'e', 1, 64), "e")
+	power, _ = strconv.Atoi(exponent) // 0 for NaN and the infinities, which have no exponent
+	return digits, power
+}
+
+// PerWrite writes a positive rate per write, as in "3 times in 10^11 writes".
+func PerWrite(x float64) string {
+	digits, power := twoDigits(x)
+	times := strings.TrimSuffix(digits, ".0") + " times"
+	if digits == "1.0" {
+		times = "once"
+	}
+	switch {
+	case power >= 0:
+		return Number(x) + " times per write"
+	case power >= -6:
+		return times + " in " + textutil.Grouped(int64(math.Pow10(-power))) + " writes"
+	}
+	return fmt.Sprintf("%s in 10^%d writes", times, -power)
+}
+
+// PerWriteWithin is like [PerWrite], and adds the 95 % limits for the same number of writes.
+func PerWriteWithin(x, low, high float64) string {
+	_, power := twoDigits(x)
+	unit := math.Pow10(min(power, 0))
+	return fmt.Sprintf("%s (95 %% interval: %s to %s)", PerWrite(x), Number(low/unit), Number(high/unit))
 }
 
 // Often writes a rate per year for a sentence: "12 times a year" or "once in 1,400 years".

@@ -108,23 +108,24 @@ func adviceEvidence(a *renewal.Advice) string {
 	case a.Pauses == 0 || a.Outages != nil || !a.Lease.Work.IsZero():
 		return a.Assessment.Settings
 	case a.LongestTotal > 0 && a.LongestTotal != recordings.Unbounded:
-		return fmt.Sprintf("%s of up to %s in %s, or %s within one job", pauses, renewal.Span(a.LongestPause),
-			renewal.Span(a.Over), renewal.Span(a.LongestTotal))
-	case renewal.Span(a.Longest) != renewal.Span(a.LongestPause):
+		return fmt.Sprintf("%s of up to %s in %s, or %s within one job", pauses, ratetext.Span(a.LongestPause),
+			ratetext.Span(a.Over), ratetext.Span(a.LongestTotal))
+	case ratetext.Span(a.Longest) != ratetext.Span(a.LongestPause):
 		return fmt.Sprintf("%s of up to %s in %s, or %s counting stalls and pauses in a row", pauses,
-			renewal.Span(a.LongestPause), renewal.Span(a.Over), renewal.Span(a.Longest))
+			ratetext.Span(a.LongestPause), ratetext.Span(a.Over), ratetext.Span(a.Longest))
 	case a.Deciding == 0:
-		return fmt.Sprintf("%s of up to %s in %s", pauses, renewal.Span(a.Longest), renewal.Span(a.Over))
+		return fmt.Sprintf("%s of up to %s in %s", pauses, ratetext.Span(a.Longest), ratetext.Span(a.Over))
 	case a.Longest == recordings.Unbounded || a.Options[0].Least != a.Options[0].Lost.Estimate:
-		return fmt.Sprintf("%s in %s; those from %s up matter", pauses, renewal.Span(a.Over), renewal.Span(a.LostFrom))
+		return fmt.Sprintf("%s in %s; those from %s up matter", pauses, ratetext.Span(a.Over),
+			ratetext.Span(a.LostFrom))
 	case a.Deciding < a.LongPauses:
 		return fmt.Sprintf("%s; %s are long enough to matter, and count as %s", pauses,
 			frame.Grouped(int64(a.LongPauses)), frame.Counted(a.Deciding, "incident"))
 	case a.Deciding == 1:
-		return fmt.Sprintf("%s, of which 1 is long enough to matter (%s)", pauses, renewal.Span(a.Longest))
+		return fmt.Sprintf("%s, of which 1 is long enough to matter (%s)", pauses, ratetext.Span(a.Longest))
 	}
 	return fmt.Sprintf("%s, of which %s are long enough to matter (%s to %s)", pauses,
-		frame.Grouped(int64(a.Deciding)), renewal.Span(a.LostFrom), renewal.Span(a.Longest))
+		frame.Grouped(int64(a.Deciding)), ratetext.Span(a.LostFrom), ratetext.Span(a.Longest))
 }
 
 // mainOptions returns the leases, the plain check and the fence. A proposal replaces the longer lease.
@@ -173,7 +174,7 @@ func optionListing(a *renewal.Advice) *document.Listing {
 		if a.KnowsStepDowns() {
 			cells = append(cells, rateCells(a, o.StepDowns)[:cellsPerRate]...)
 		}
-		takeover := document.Cell{Text: renewal.Span(o.Leaderless)}
+		takeover := document.Cell{Text: ratetext.Span(o.Leaderless)}
 		l.Rows = append(l.Rows, append(cells, takeover, marksCell(risksOf(a, o), optionMarksWidth)))
 	}
 	return l
@@ -193,18 +194,18 @@ func hasEstimates(a *renewal.Advice) bool {
 // rateCells returns a rate and its interval. The limits of a rate without an estimate take its place.
 func rateCells(a *renewal.Advice, v interval.Interval) []document.Cell {
 	if a.HasOnlyLimits(v) {
-		limits := renewal.Yearly(v.Low) + " to " + renewal.Yearly(ratetext.RoundUp(v.High))
+		limits := ratetext.Number(v.Low) + " to " + ratetext.Number(ratetext.RoundUp(v.High))
 		return []document.Cell{{Text: limits, Style: display.Bold}, {}}
 	}
 	low := v.Low
 	if v.Estimate >= 1 && low >= 0.1 { // as many decimals as the estimate
 		low = math.Round(10*low) / 10
 	}
-	rate, limits := renewal.Yearly(v.Estimate), renewal.Yearly(low)+" to "+renewal.Yearly(v.High)
+	rate, limits := ratetext.Number(v.Estimate), ratetext.Number(low)+" to "+ratetext.Number(v.High)
 	if v.Low == v.High {
 		limits = ""
 	} else if v.Estimate == 0 {
-		rate, limits = "none seen", "0 to "+renewal.Yearly(ratetext.RoundUp(v.High))
+		rate, limits = "none seen", "0 to "+ratetext.Number(ratetext.RoundUp(v.High))
 	}
 	return []document.Cell{{Text: rate, Style: display.Bold}, {Text: limits, Style: display.Dim}}
 }

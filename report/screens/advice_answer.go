@@ -10,6 +10,7 @@ import (
 	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/internal/timetext"
 )
 
 // AdviceAnswer returns the first line of every form of advice, and the main doubt about it if there is one.
@@ -84,7 +85,7 @@ func lossAnswer(a *renewal.Advice) (answer, doubt string) {
 	now := a.Options[0]
 	rate := ratetext.Often(now.Lost.Estimate)
 	verb := " is lost about "
-	isExact := renewal.Yearly(now.Least) == renewal.Yearly(now.Lost.Estimate)
+	isExact := ratetext.Number(now.Least) == ratetext.Number(now.Lost.Estimate)
 	if !isExact || now.Lost.Low < now.Lost.Estimate/100 {
 		verb = " may be lost "
 	}
@@ -94,7 +95,7 @@ func lossAnswer(a *renewal.Advice) (answer, doubt string) {
 		doubt = mayBeIncomplete
 	case !isExact:
 		doubt = sentence("The recording has no exact durations, so the rate may be %s to %s a year.",
-			renewal.Yearly(now.Lost.Low), renewal.Yearly(now.Lost.High))
+			ratetext.Number(now.Lost.Low), ratetext.Number(now.Lost.High))
 	case now.Lost.High > 5*now.Lost.Estimate, now.Lost.Estimate <= limit && now.Lost.High > limit:
 		doubt = "The estimate is rough: the lease may be lost up to " + ratetext.Often(now.Lost.High) + "."
 	}
@@ -118,7 +119,7 @@ func leaseNames(a *renewal.Advice) (long, short string) {
 	if a.Assessment.Corrected {
 		short = "the corrected lease"
 	}
-	return short + " of " + renewal.Seconds(a.Lease.Lasts), short
+	return short + " of " + timetext.Seconds(a.Lease.Lasts), short
 }
 
 // headline states the first of the clauses that fits one line with the client's name, or else the last.
@@ -145,9 +146,9 @@ func noLossAnswer(a *renewal.Advice) (answer, doubt string) {
 	switch {
 	case !a.Lease.Work.IsZero():
 	case hasPauses && a.Outages == nil && a.Lease.Retry == 0:
-		what, short = "no recorded series of pauses", "covers only "+renewal.Span(a.Over)
+		what, short = "no recorded series of pauses", "covers only "+ratetext.Span(a.Over)
 	case hasPauses && a.Outages == nil:
-		what, short = "no recorded pause", "covers only "+renewal.Span(a.Over)
+		what, short = "no recorded pause", "covers only "+ratetext.Span(a.Over)
 	case !hasPauses:
 		what = "no recorded outage"
 	}

@@ -9,6 +9,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/renewal"
 	"fence/fencekit/trace"
+	"fence/internal/ratetext"
 	"fence/internal/sliceutil"
 	"fence/internal/timetext"
 	"fence/report/document"
@@ -31,16 +32,16 @@ func survivalCells(f frame.Frame) [][]string {
 	for _, c := range survivalColumns {
 		for i, seconds := range v.Numbers(c.name) {
 			d := time.Duration(math.Round(1000*seconds)) * time.Millisecond
-			text := renewal.Seconds(d)
+			text := timetext.Seconds(d)
 			switch {
 			case math.IsNaN(seconds):
 				text = "any"
 			case c.name == "leaderless_s":
-				text = renewal.Span(d)
+				text = ratetext.Span(d)
 			case d >= 2*time.Hour:
 				text = timetext.Exact(d.Truncate(time.Minute))
 			case d > 10*time.Second: // a limit must not be rounded up
-				text = renewal.Seconds(d.Truncate(100 * time.Millisecond))
+				text = timetext.Seconds(d.Truncate(100 * time.Millisecond))
 			}
 			rows[i] = append(rows[i], text)
 		}

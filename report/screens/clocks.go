@@ -1,31 +1,15 @@
 package screens
 
 import (
-	"math"
 	"slices"
-	"strings"
 
 	"fence/fencekit/frame"
 	"fence/internal/display"
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 	"fence/report/document"
 	"fence/report/views"
 )
-
-// formatMillis writes a number of milliseconds in the unit that suits it.
-func formatMillis(ms float64) string {
-	value, unit := ms, " ms"
-	switch size := math.Abs(ms); {
-	case size >= 1000:
-		value, unit = ms/1000, " s"
-	case size == 0 || size >= 0.1:
-	case size >= 0.001:
-		value, unit = ms*1e3, " µs"
-	default:
-		value, unit = ms*1e6, " ns"
-	}
-	return strings.TrimSuffix(views.Short(value), ".0") + unit
-}
 
 // ClockAnswer names the largest offset in the summary of a time daemon's log or of a message log.
 func ClockAnswer(v *views.View) string {
@@ -35,7 +19,7 @@ func ClockAnswer(v *views.View) string {
 	}
 	if has("min_ms") {
 		if row, size := largestIn(v, "min_ms", "max_ms"); row >= 0 {
-			return sentence("The largest logged offset is %s (%s).", formatMillis(size), v.Plain("series", row))
+			return sentence("The largest logged offset is %s (%s).", timetext.ShortMillis(size), v.Plain("series", row))
 		}
 	}
 	return ""
@@ -45,7 +29,7 @@ func ClockAnswer(v *views.View) string {
 func messageClockAnswer(v *views.View) string {
 	if row, size := largestIn(v, "jump_ms"); size > 0 {
 		return sentence("The clock of %s appears to jump by about %s or more.", v.Plain("series", row),
-			formatMillis(size))
+			timetext.ShortMillis(size))
 	}
 	answer, largest := "The messages do not show that any clock differs from the reference.", 0.0
 	for row := range v.Rows() {
@@ -56,7 +40,7 @@ func messageClockAnswer(v *views.View) string {
 		if least > largest {
 			largest = least
 			answer = sentence("The clock of %s is %s by about %s or more.", v.Plain("series", row), direction,
-				formatMillis(least))
+				timetext.ShortMillis(least))
 		}
 	}
 	return answer
@@ -98,23 +82,23 @@ func TimeAnswer(name string) TableAnswer {
 		switch name {
 		case "offsets":
 			_, size := largestIn(v, "offset_ms")
-			return "The clocks are up to " + formatMillis(size) + " away from true time."
+			return "The clocks are up to " + timetext.ShortMillis(size) + " away from true time."
 		case "wedge":
 			_, size := largestIn(v, "error_ms")
-			return "A single exchange misjudges the clock's offset by up to " + formatMillis(size) + "."
+			return "A single exchange misjudges the clock's offset by up to " + timetext.ShortMillis(size) + "."
 		case "errors":
 			row, size := largestIn(v, "error_ms")
-			return sentence("The largest error is %s, with %s.", formatMillis(size), v.Plain("method", row))
+			return sentence("The largest error is %s, with %s.", timetext.ShortMillis(size), v.Plain("method", row))
 		case "precision":
 			medians := v.Numbers("error_us_p50")
 			return sentence("The median error ranges from %s to %s, depending on the method.",
-				formatMillis(slices.Min(medians)/1000), formatMillis(slices.Max(medians)/1000))
+				timetext.ShortMillis(slices.Min(medians)/1000), timetext.ShortMillis(slices.Max(medians)/1000))
 		case "seismic":
 			return seismicAnswer(v)
 		case "resync":
 			if rows := v.RowsWhere("within_delta", "yes"); rows != nil {
 				longest := v.Number("interval_s", rows[len(rows)-1])
-				return "Resynchronise the clocks at least every " + formatMillis(1000*longest) + "."
+				return "Resynchronise the clocks at least every " + timetext.ShortMillis(1000*longest) + "."
 			}
 		}
 		return fixedTimeAnswers[name]
@@ -130,8 +114,8 @@ func ClockErrors(f frame.Frame) *document.Brief {
 	for _, method := range sliceutil.Distinct(methods) {
 		errors := sliceutil.Map(v.RowsWhere("method", method), func(i int) float64 { return v.Number("error_ms", i) })
 		slices.Sort(errors)
-		l.Rows = append(l.Rows, []document.Cell{{Text: method}, {Text: formatMillis(errors[(len(errors)-1)/2])},
-			{Text: formatMillis(errors[len(errors)-1]), Style: display.Bold}})
+		l.Rows = append(l.Rows, []document.Cell{{Text: method}, {Text: timetext.ShortMillis(errors[(len(errors)-1)/2])},
+			{Text: timetext.ShortMillis(errors[len(errors)-1]), Style: display.Bold}})
 	}
 	return &document.Brief{Answer: TimeAnswer("errors")(v), Body: []document.Block{l}, Ran: f.Caption(),
 		More: "--all shows every machine; -o errors.png draws the distributions."}

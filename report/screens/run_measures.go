@@ -7,6 +7,7 @@ import (
 	"fence/fencekit/audit"
 	"fence/fencekit/protocol"
 	"fence/internal/display"
+	"fence/internal/timetext"
 	"fence/report/document"
 	"fence/report/views"
 )
@@ -51,7 +52,7 @@ func measureListing(measures []Measure) *document.Listing {
 	for _, m := range measures {
 		value := views.Short(m.value)
 		if slices.Contains(strings.Split(m.name, "_"), "ms") {
-			value = formatMillis(m.value)
+			value = timetext.ShortMillis(m.value)
 		}
 		l.Rows = append(l.Rows, []document.Cell{{Text: value, Style: display.Bold}, {Text: m.label}})
 	}

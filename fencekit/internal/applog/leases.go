@@ -7,6 +7,7 @@ import (
 
 	"fence/fencekit/audit"
 	"fence/fencekit/trace"
+	"fence/internal/timetext"
 )
 
 // The actors that the rows of workers imply, but do not name.
@@ -219,7 +220,7 @@ func (s *leases) setUntil(e *trace.Event, h *hold) {
 		h.ttl, _ = e.Duration("ttl") // setTimes wrote it
 		e.Fields[i] = trace.D("until", e.At+h.ttl)
 	case h.ttl != 0:
-		s.fill(e, "until", trace.D("", e.At+h.ttl).Value,
+		s.fill(e, "until", timetext.Millis(e.At+h.ttl),
 			"a renewal without an expiry time is taken to last as long as the lease before it")
 	case e.Kind != trace.KindGrant:
 		e.Kind = trace.KindNote

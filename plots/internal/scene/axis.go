@@ -3,7 +3,6 @@ package scene
 import (
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -155,36 +154,6 @@ func (c *Chart) name(l lane) string {
 func (c *Chart) wrapped(name string, size vg.Length, lines int, width vg.Length) string {
 	width = max(width, longestName*c.p.LabelSize)
 	return chart.WrapToLines(c.p, c.p.TextStyle(size, c.p.Ink), name, lines, width, max(1.4*width, 2*longestName*size))
-}
-
-// Briefly formats a duration with two or three digits and its unit.
-func Briefly(d time.Duration) string {
-	seconds := math.Abs(d.Seconds())
-	unit := timeUnits[0]
-	for _, u := range timeUnits {
-		if seconds >= u.seconds && (u.seconds <= 1 || seconds >= 2*u.seconds) {
-			unit = u
-		}
-	}
-	x := seconds / unit.seconds
-	decimals := 0
-	if x < 100 && unit.seconds >= 1 || x < 10 && unit.seconds > 1e-9 {
-		decimals = 1
-	}
-	text := strconv.FormatFloat(x, 'f', decimals, 64)
-	text = strings.TrimSuffix(text, ".0") + " " + unit.name
-	if d < 0 {
-		return numfmt.Minus + text
-	}
-	return text
-}
-
-// WithSign is like Briefly, with a plus sign before a duration that is not negative.
-func WithSign(d time.Duration) string {
-	if d >= 0 {
-		return "+" + Briefly(d)
-	}
-	return Briefly(d)
 }
 
 // drawMore says at the right of the data how many events are not drawn.

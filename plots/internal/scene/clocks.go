@@ -10,6 +10,7 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 	"fence/plots/internal/canvas"
 )
 
@@ -69,7 +70,7 @@ func (s *scene) byOwnClocks(p *canvas.Renderer, w *Window) *Window {
 		move(sender, &a.from)
 		move(receiver, &a.to)
 		if a.early() > 0 {
-			a.style, a.label = alarm, a.label+": "+Briefly(a.early())+" back in time"
+			a.style, a.label = alarm, a.label+": "+timetext.Brief(a.early())+" back in time"
 		}
 	}
 	s.highlights = nil // they span all lanes, which no longer share a time
@@ -107,6 +108,6 @@ func (c *Chart) Backwards() string {
 		lead = fmt.Sprintf("%d messages run backwards in time. The worst:", len(early))
 	}
 	return fmt.Sprintf("%s %s receives it %s before %s sends it. %s", lead, c.o.Name(s.lanes[a.toLane].name),
-		Briefly(a.early()),
+		timetext.Brief(a.early()),
 		c.o.Name(s.lanes[a.fromLane].name), how)
 }

@@ -12,6 +12,7 @@ import (
 	"fence/fencekit/leaders"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 	"fence/plots/internal/canvas"
 )
 
@@ -167,7 +168,7 @@ func (b *handoverBuilder) silence() {
 	from, to := &b.Log.Events[b.Change.Silence[0]], &b.Log.Events[b.Change.Silence[1]]
 	if lane := slices.Index(b.Hosts, from.Actor); lane >= 0 {
 		b.span(lane, trace.Span{From: from.At, To: to.At}, -barHeight/2-1.35, -barHeight/2-0.15, b.silent,
-			Briefly(to.At-from.At))
+			timetext.Brief(to.At-from.At))
 	}
 }
 

@@ -1,6 +1,9 @@
 package scene
 
-import "fence/fencekit/trace"
+import (
+	"fence/fencekit/trace"
+	"fence/internal/timetext"
+)
 
 // failovers makes a bar for each failover that takes time, from its start until the standby is promoted.
 func (b *leaseBuilder) failovers() {
@@ -20,7 +23,7 @@ func (b *leaseBuilder) failovers() {
 			out := bar{lane: n, low: b.rows[n].pauseLow, high: b.rows[n].pauseHigh, from: b.at(start.At, start.Seq),
 				to: b.at(end.At, end.Seq), style: b.looks.failingOver.key.style, capped: [2]bool{true, true}}
 			b.bars = append(b.bars, out)
-			b.looks.failingOver.add(out.anchor(Briefly(end.At - start.At)))
+			b.looks.failingOver.add(out.anchor(timetext.Brief(end.At - start.At)))
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"fence/fencekit/trace"
+	"fence/internal/timetext"
 	"fence/plots/internal/canvas"
 )
 
@@ -191,7 +192,7 @@ func ending(e *trace.Event) string {
 func signed(key string) func(*trace.Event) string {
 	return func(e *trace.Event) string {
 		if d, err := e.Duration(key); err == nil {
-			return WithSign(d)
+			return timetext.Signed(timetext.Brief, d)
 		}
 		return ""
 	}

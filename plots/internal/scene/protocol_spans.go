@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"fence/fencekit/trace"
+	"fence/internal/timetext"
 	"fence/plots/internal/canvas"
 )
 
@@ -71,7 +72,7 @@ func (r *spanReader) period(p trace.Period) {
 	s := r.begin(p.Seq)
 	s.to, s.capped[1] = r.periodEnd(p), !p.Open
 	if pause {
-		s.label = Briefly(p.Length())
+		s.label = timetext.Brief(p.Length())
 	}
 	if p.EndSeq >= 0 {
 		r.drawn[p.EndSeq] = true

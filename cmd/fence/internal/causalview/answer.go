@@ -10,6 +10,7 @@ import (
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
+	"fence/internal/timetext"
 	"fence/report/document"
 )
 
@@ -28,7 +29,7 @@ func (h *Log) Answer() string {
 			continue
 		}
 		most = x.By
-		by := millis(x.By) + " ms"
+		by := timetext.Millis(x.By) + " ms"
 		if x.By >= time.Second { // truncated, since it is a lower bound
 			by = strconv.FormatFloat(float64(x.By.Milliseconds())/1000, 'f', -1, 64) + " s"
 		}

@@ -11,6 +11,7 @@ import (
 	"fence/fencekit/trace"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/internal/timetext"
 	"fence/report/document"
 	"fence/report/views"
 )
@@ -63,10 +64,10 @@ func (h *Log) contradictions() (notes []string) {
 	}
 	for _, x := range h.order.Contradictions() {
 		a, b := h.log.Events[x.From], h.log.Events[x.To]
-		apart := fmt.Sprintf("the two clocks are at least %s ms apart", millis(x.By))
+		apart := fmt.Sprintf("the two clocks are at least %s ms apart", timetext.Millis(x.By))
 		if a.Actor == b.Actor {
 			apart = fmt.Sprintf("%s's own clock stepped back by at least %s ms between %s and %s",
-				a.Actor, millis(x.By),
+				a.Actor, timetext.Millis(x.By),
 				h.called(x.From), h.called(x.To))
 		}
 		notes = append(notes, fmt.Sprintf("clock skew: event %[1]s at %[2]s happened before event %[4]s at %[5]s "+

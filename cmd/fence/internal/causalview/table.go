@@ -8,6 +8,7 @@ import (
 	"fence/fencekit/frame"
 	"fence/fencekit/logical"
 	"fence/fencekit/trace"
+	"fence/internal/timetext"
 	"fence/report/document"
 )
 
@@ -107,7 +108,7 @@ func (h *Log) table(events []int, direct bool) *document.Table {
 	}
 	at := func(e int) *trace.Event { return &h.log.Events[e] }
 	lined := slices.ContainsFunc(events, func(e int) bool { return at(e).Line > 0 })
-	unit, when := " ms", millis
+	unit, when := " ms", timetext.Millis
 	if h.clocked {
 		unit, when = "", h.log.When
 	}

@@ -306,7 +306,7 @@ func TestScreensOfElections(t *testing.T) {
 		{"cp-b.log", "cp-b.log:10"},
 		{"db-1.log db-2.log", "08:00:10.100"},
 		{"sentinel.log", "192.0.2.42"},
-		{"consul.log", "0.74 s"},
+		{"consul.log", "740 ms"},
 		{"old.log new.log", " 1 s"},
 		{"frozen.log", "frozen.log:3"},
 		{"ctl-a.log ctl-b.log", "ctl-b.log:2"},

@@ -13,6 +13,7 @@ import (
 
 	"fence/fencekit/trace"
 	"fence/internal/golden"
+	"fence/internal/timetext"
 )
 
 func ExampleViewer_Lines() {
@@ -93,7 +94,7 @@ func TestStepKeys(t *testing.T) {
 func TestStepZoom(t *testing.T) {
 	var text strings.Builder
 	for i := range 200 {
-		text.WriteString(trace.D("", time.Duration(i)*time.Millisecond).Value + " | A | local | text=step\n")
+		text.WriteString(timetext.Millis(time.Duration(i)*time.Millisecond) + " | A | local | text=step\n")
 	}
 	v := stepperOf(t, text.String())
 	for _, zoom := range []string{"", "+", "+", "+", "+", "+", "-", "-", "-", "-", "-", "-", "-", "-"} {

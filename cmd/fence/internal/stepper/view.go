@@ -13,6 +13,7 @@ import (
 	"fence/internal/display"
 	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/internal/timetext"
 )
 
 // screen returns what the viewer shows: lines of at most so many columns, and of at most so many lines unless height is
@@ -217,7 +218,7 @@ func (v *Viewer) end(verb string, i int) string {
 		apart, word = -apart, "earlier"
 	}
 	return fmt.Sprintf("The message is %s %s at %s, %s ms %s (event #%d).",
-		verb, e.Actor, l.When(e.At), trace.D("", apart).Value, word, i)
+		verb, e.Actor, l.When(e.At), timetext.Millis(apart), word, i)
 }
 
 // stamps says the event's logical time, and how many events are before, after and beside it.
