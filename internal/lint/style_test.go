@@ -24,9 +24,9 @@ var styleRules = []struct {
 	find         func(*token.FileSet, source) []int // returns the numbers of the offending lines
 	total        int
 }{
-	{"long-line", fmt.Sprintf("break lines that exceed %d columns", maxColumns), findLongLines, 3698},
-	{"hidden-effect", "move an effect that the condition does not use out of the if header", findHiddenEffects, 282},
-	{"map-ternary", "use if and else instead of a map[bool] literal", findMapTernaries, 22},
+	{"long-line", fmt.Sprintf("break lines that exceed %d columns", maxColumns), findLongLines, 3668},
+	{"hidden-effect", "move an effect that the condition does not use out of the if header", findHiddenEffects, 277},
+	{"map-ternary", "use if and else instead of a map[bool] literal", findMapTernaries, 21},
 }
 
 func TestStyleTotalsDoNotRise(t *testing.T) {
