@@ -96,6 +96,7 @@ type Finding struct {
 	At       time.Duration // true time of the event that completed it
 	Sentence string        // what happened, in plain words; instants as [trace.Log.When] writes them
 	Events   []int         // sequence numbers of the events that show it, ascending; [trace.Log.Places] names them
+	Rule     string        // the [Verdict.Property] that such findings violate, or "" if no rule forbids them
 }
 
 // Get returns the value of the counter of that name, in its [Counter.Unit], and whether there is one.

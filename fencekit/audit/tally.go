@@ -103,7 +103,8 @@ func (t *tally) add(c counter, n int64, at time.Duration, tell func() (string, [
 	}
 	sentence, events := tell()
 	slices.Sort(events)
-	t.found[c] = append(t.found[c], Finding{t.meanings[c].name, at, sentence, slices.Compact(events)})
+	found := Finding{Counter: t.meanings[c].name, At: at, Sentence: sentence, Events: slices.Compact(events)}
+	t.found[c] = append(t.found[c], found)
 }
 
 // raise sets a counter of the largest to a value, if it is larger.
@@ -118,8 +119,16 @@ func (t *tally) assume(e trace.Event, what assumption) {
 	r.Count++
 }
 
+// setRule records the property that the findings of a counter violate.
+func (t *tally) setRule(c counter, property string) {
+	for i := range t.found[c] {
+		t.found[c][i].Rule = property
+	}
+}
+
 // verdict judges a property by a counter.
 func (t *tally) verdict(property string, c counter, fine string, needs ...lack) Verdict {
+	t.setRule(c, property)
 	return t.judged(property, t.counts[c], t.found[c], fine, needs...)
 }
 

@@ -53,7 +53,7 @@ func (f *Family) audit(l *trace.Log) (audit.Report, error) {
 			cases = c.Listed(l)
 		}
 		for _, v := range cases[:min(len(cases), audit.MaxFindings)] {
-			r.Findings, listed[c.Rule] = append(r.Findings, finding(l, c.Name, v)), true
+			r.Findings, listed[c.Rule] = append(r.Findings, finding(l, c.Name, c.Rule, v)), true
 		}
 		r.Found += len(cases)
 	}
@@ -74,14 +74,14 @@ func (f *Family) audit(l *trace.Log) (audit.Report, error) {
 	r.Verdicts = f.Judge(l, Ended(l))
 	for _, v := range r.Verdicts {
 		if v.Outcome == audit.Violated && !listed[v.Property] {
-			r.Findings, r.Found = append(r.Findings, finding(l, v.Property, v)), r.Found+1
+			r.Findings, r.Found = append(r.Findings, finding(l, v.Property, v.Property, v)), r.Found+1
 		}
 	}
 	return r, nil
 }
 
-func finding(l *trace.Log, counter string, v audit.Verdict) audit.Finding {
-	found := audit.Finding{Counter: counter, Sentence: v.Sentence, Events: v.Witness}
+func finding(l *trace.Log, counter, rule string, v audit.Verdict) audit.Finding {
+	found := audit.Finding{Counter: counter, Sentence: v.Sentence, Events: v.Witness, Rule: rule}
 	if n := len(v.Witness); n > 0 {
 		found.At = l.Events[v.Witness[n-1]].At
 	}
