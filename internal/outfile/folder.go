@@ -15,6 +15,7 @@ type Folder struct {
 	name, path string // as it was given, and from the root
 	temp       string // the temporary folder; "" after Commit or Abort
 	files      []string
+	outdated   []string // the files that Commit removes, unless they were written again
 	tracker    *Tracker
 }
 
@@ -93,6 +94,22 @@ func (d *Folder) write(name string, content []byte) error {
 	return nil
 }
 
+// ReadFile reads a file that the folder has before Commit.
+func (d *Folder) ReadFile(name string) ([]byte, error) {
+	if !filepath.IsLocal(name) {
+		return nil, d.wrapError(name, ErrNotWithin)
+	}
+	return os.ReadFile(filepath.Join(d.path, name))
+}
+
+// Outdate makes Commit remove a regular file of the folder, unless WriteFile replaces it or it is an input of the
+// command. It ignores a name that leads out of the folder.
+func (d *Folder) Outdate(name string) {
+	if filepath.IsLocal(name) {
+		d.outdated = append(d.outdated, filepath.Clean(name))
+	}
+}
+
 // Commit creates the folder if necessary, and moves every file into it. A replaced file keeps its permissions. A link
 // in the folder is replaced, not followed. If the destination of any file is a folder, none is moved. Afterwards the
 // Folder cannot be used again, even after an error.
@@ -111,7 +128,28 @@ func (d *Folder) Commit() error {
 			return d.wrapError(name, err)
 		}
 	}
+	// Removal comes first, since an outdated name may differ from a new one only by case.
+	for _, name := range d.outdated {
+		if err := d.removeOutdated(name); err != nil {
+			return d.wrapError(name, err)
+		}
+	}
 	return d.move()
+}
+
+// removeOutdated removes a file that was passed to [Folder.Outdate], if that applies to it.
+func (d *Folder) removeOutdated(name string) error {
+	path := filepath.Join(d.path, name)
+	info, err := os.Lstat(path)
+	if err != nil || !info.Mode().IsRegular() || slices.Contains(d.files, name) {
+		return nil
+	}
+	target := filepath.Join(d.name, name)
+	if isInput := d.tracker.inputs().Claim(target) != nil; isInput {
+		return nil
+	}
+	defer d.tracker.inputs().Release(target)
+	return os.Remove(path)
 }
 
 // wrapError returns the error for a file of the folder, or for the folder itself if name is empty.

@@ -49,6 +49,27 @@ func TestAFolderIsFilledAtTheEnd(t *testing.T) {
 	(*Folder)(nil).Abort()
 }
 
+func TestOutdatedFilesAreRemovedByCommit(t *testing.T) {
+	dir := t.TempDir()
+	out := filepath.Join(dir, "out")
+	for _, name := range []string{"out/again", "out/stale", "out/mine", "elsewhere"} {
+		put(t, filepath.Join(dir, name), "old", 0o600)
+	}
+	outdating := func() *Folder {
+		d := folder(t, out, "again")
+		for _, name := range []string{"again", "stale", "missing", ".", "../elsewhere"} {
+			d.Outdate(name)
+		}
+		return d
+	}
+	before := tree(t, dir)
+	outdating().Abort()
+	same(t, "after Abort", tree(t, dir), before)
+	ok(t, outdating().Commit())
+	same(t, "after Commit", tree(t, dir),
+		map[string]string{"elsewhere": "600 old", "out/": "", "out/again": "600 new", "out/mine": "600 old"})
+}
+
 func TestAFolderThatIsNotThere(t *testing.T) {
 	dir := t.TempDir()
 	t.Chdir(dir)

@@ -183,6 +183,16 @@ func TestReportOverAnEarlierOne(t *testing.T) {
 			t.Errorf("%s is not what the first report has", name)
 		}
 	}
+	MustRun(t, "report", "-o", "out", "--lease", "4s")
+	after = Files(t)
+	for name := range after {
+		if strings.HasPrefix(name, "out/claims.") || strings.HasPrefix(name, "out/published.") {
+			t.Errorf("a custom report has left %s", name)
+		}
+	}
+	if after["out/notes.txt"] != "mine" || after["out/compare.csv"] == "" {
+		t.Error("a custom report has removed the user's file, or its own")
+	}
 }
 
 func TestParagraphsFollowTheFigures(t *testing.T) {
