@@ -84,7 +84,7 @@ func Page(title, wrapped string) string {
 <title>` + html.EscapeString(title) + `</title>
 <style>
 :root { color-scheme: light dark }
-body { max-width: 54em; margin: auto; padding: 1em; font: 16px/1.5 system-ui, sans-serif }
+body { max-width: 54em; margin: auto; padding: 1em; font: 16px/1.5 system-ui, sans-serif; overflow-wrap: break-word }
 p { font-size: 14px }
 </style>
 ` + wrapped + "</html>\n"

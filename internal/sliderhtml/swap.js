@@ -256,13 +256,15 @@ const pictureViewer = (slot) => {
  * @param {Slider} slider
  */
 const addSlider = (bar, { name, values, start }) => {
-  const label = append(bar, "label", "display:flex;flex:1 1 18em;max-width:40em;gap:0.6em;align-items:center");
+  const label = append(bar, "label", "display:flex;flex:1 1 18em;flex-wrap:wrap;min-width:0;max-width:40em;" +
+    "gap:0 0.6em;align-items:center;overflow-wrap:anywhere");
   append(label, "span", "", { textContent: name });
+  // With autocomplete, a browser that returns to the page may move the thumb back without sending an event.
   const input = append(label, "input", "flex:1;min-width:5em;height:2em",
-    { type: "range", max: String(values.length - 1), value: String(start), ariaLabel: name });
+    { type: "range", autocomplete: "off", max: String(values.length - 1), value: String(start), ariaLabel: name });
   const longest = Math.max(...values.map((value) => value.length));
   // A fixed width keeps the slider still under the pointer.
-  const output = append(label, "output", `flex:0 0 ${Math.min(longest + 1, 24)}ch`, { ariaHidden: "true" });
+  const output = append(label, "output", `flex:0 1 ${Math.min(longest + 1, 24)}ch`, { ariaHidden: "true" });
   keepKeys(input);
   return { name, values, input, output };
 };
