@@ -15,7 +15,7 @@
 // and do not show how common such races are. A log with more than [MostEvents] events is truncated, and the page says
 // so.
 //
-// The curves show work_destroyed, and aborted plus refused, at every margin. The events of a log are spaced by order,
+// The curves show newer_overwritten, and aborted plus refused, at every margin. The events of a log are spaced by order,
 // and simultaneous events of one process share a dot. Above 40 dots, the page plays four a second.
 //
 // # Design

@@ -25,6 +25,7 @@ const (
 	write                // a write, at the height of its token
 	tag                  // the token of a short lease, below its bar
 	caret                // a step of a clock, or a failover
+	pause                // the length of a pause, below its bar
 	step                 // a sentence of the story, from its instant on
 	heading              // the heading of the page
 )
@@ -39,6 +40,7 @@ type mark struct {
 	fence       string // "off" or "on": only while the fence is; "" always
 	token, rise int64  // of a stair or a write; by how much the next stair is higher
 	share       int    // where the label of an arrow is, in per cent of its length
+	row         int    // of a caret or a pause, below its lane
 }
 
 // shown is a mark, and from which margin of the dial to before which it is there. The margin -1 is no check.
@@ -49,17 +51,17 @@ type shown struct {
 
 // scene is one picture over time and its story.
 type scene struct {
-	id         string
-	lanes      []string
-	tall       []bool // lanes with room for flags
-	withCarets []int  // lanes with room for carets
-	messages   bool   // lanes are lines with dots, and arrows between them slant
-	ahead      int    // how many pixels a label can reach beyond the playhead
-	wide       int    // the least width in pixels; narrower screens scroll
-	from, to   time.Duration
-	lease      time.Duration // of which a margin is a share
-	ticks      []tick
-	marks      []shown
+	id       string
+	lanes    []string
+	tall     []bool      // lanes with room for flags
+	rows     map[int]int // by lane, the number of rows for carets and pauses
+	messages bool        // lanes are lines with dots, and arrows between them slant
+	ahead    int         // how many pixels a label can reach beyond the playhead
+	wide     int         // the least width in pixels; narrower screens scroll
+	from, to time.Duration
+	lease    time.Duration // of which a margin is a share
+	ticks    []tick
+	marks    []shown
 
 	lowest, highest int64 // the tokens of the staircase, which a race has below its lanes
 }
@@ -72,11 +74,11 @@ type tick struct {
 
 // The heights of a lane's parts, in pixels.
 const (
-	nameHigh  = 19
-	barHigh   = 26
-	flagHigh  = 30
-	caretHigh = 16
-	laneGap   = 8
+	nameHigh = 19
+	barHigh  = 26
+	flagHigh = 30
+	rowHigh  = 16
+	laneGap  = 8
 )
 
 // top returns where a lane begins; that of the lane behind the last is the height of all.
@@ -87,9 +89,7 @@ func (s *scene) top(lane int) int {
 		if tall {
 			y += flagHigh
 		}
-		if slices.Contains(s.withCarets, i) {
-			y += caretHigh
-		}
+		y += s.rows[i] * rowHigh
 	}
 	return y
 }
@@ -182,7 +182,7 @@ func (s *scene) story() []shown {
 func (s *scene) when(m shown) string {
 	out := ""
 	switch m.shape {
-	case flag, step, write, tag, caret: // they reach to the left of their instant; all else ends at the playhead
+	case flag, step, write, tag, caret, pause: // they reach to the left of their instant; all else ends at the playhead
 		out = fmt.Sprintf(" data-at=%.3f", m.at.Seconds())
 	}
 	if m.low > off || m.high < points {
@@ -212,6 +212,8 @@ func (s *scene) draw(b *strings.Builder, m shown) {
 		s.tag(b, m)
 	case caret:
 		s.caret(b, m)
+	case pause:
+		s.pause(b, m)
 	case bar:
 		fmt.Fprintf(b, `<foreignObject%s x=%s y=%d width=%.2f%% height=%d><div class="bar %s">`, when, s.x(m.at), y,
 			100*float64(min(m.end, s.to)-max(m.at, s.from))/float64(s.to-s.from), barHigh, m.look)
@@ -242,17 +244,6 @@ func (s *scene) draw(b *strings.Builder, m shown) {
 		}
 		fmt.Fprintf(b, `<line%s class="%s" x1=%s y1=%d x2=%s y2=%d />`, when, m.look, s.x(m.at), from, s.x(m.end), to)
 	}
-}
-
-// label writes the label of a message or of an event. It appears once the playhead has reached its middle.
-func (s *scene) label(b *strings.Builder, m shown) {
-	look, at, y := "event", m.at, s.processLine(m.lane)+24
-	if m.shape == arrow {
-		look = "label"
-		at, y = s.along(m.mark, m.share)
-	}
-	fmt.Fprintf(b, `<text class="%s %s" data-at=%.3f x=%s y=%d>%s</text>`, look, m.look, at.Seconds(), s.x(at), y+4,
-		escaped(m.text))
 }
 
 // gutter writes the names of the lanes beside a picture of messages, so that nothing scrolls under them.

@@ -1,12 +1,54 @@
 package player
 
 import (
+	"cmp"
+	"fmt"
 	"image"
 	"slices"
+	"strings"
 	"time"
 
 	"fence/internal/action"
+	"fence/internal/display"
+	"fence/internal/sliceutil"
 )
+
+const (
+	letterWide  = 8  // pixels that a letter takes, at most
+	lineHigh    = 14 // pixels between the lines of a label
+	lineColumns = 26 // the most letters in a line of a label; so many fit beside the lanes' names on a phone
+	eventBelow  = 24 // pixels from the line of a process to the middle of the first line of an event's label
+)
+
+// textWidth estimates the width of a text's longest line, in pixels.
+func textWidth(text string) int {
+	return letterWide * sliceutil.MaxOf(strings.Split(text, "\n"), display.Width)
+}
+
+// wrapLabel breaks the name of an event into two lines if it is too long for one. A lane has no room for more lines, so
+// a longer name is cut.
+func wrapLabel(name string) string {
+	name = display.Line(name)
+	if display.Width(name) <= lineColumns {
+		return name
+	}
+	for columns := display.Width(name) / 2; columns <= lineColumns; columns++ { // lines of equal length come first
+		if text := strings.Join(display.Wrap(name, columns), "\n"); fitsLane(text) {
+			return text
+		}
+	}
+	first := display.Head(name, lineColumns)
+	if space := strings.LastIndex(first, " "); space > 0 {
+		first = first[:space]
+	}
+	rest := strings.TrimSpace(name[len(first):])
+	return first + "\n" + display.Cut(rest, lineColumns)
+}
+
+// fitsLane reports whether a label has at most two lines, of which none is too long.
+func fitsLane(text string) bool {
+	return strings.Count(text, "\n") < 2 && textWidth(text) <= lineColumns*letterWide
+}
 
 // messageLook returns the class that gives a message the colour that it has in the picture of a lesson.
 func messageLook(messageType string) string {
@@ -25,8 +67,9 @@ func messageLook(messageType string) string {
 // without such a place is dropped; the story still names the message. A wider screen only moves labels further apart.
 func (s *scene) placeLabels() {
 	box := func(at time.Duration, y int, text string) image.Rectangle {
-		x, half := int(at/pixel), 2+4*len([]rune(text)) // a letter takes 8 pixels at most
-		return image.Rect(x-half, y-8, x+half, y+8)
+		x := int(at / pixel)
+		half := 2 + textWidth(text)/2
+		return image.Rect(x-half, y-8, x+half, y+8+lineHigh*strings.Count(text, "\n"))
 	}
 	var taken []image.Rectangle
 	for lane := range s.lanes {
@@ -35,7 +78,7 @@ func (s *scene) placeLabels() {
 	}
 	for _, m := range s.marks {
 		if m.shape == dot && m.text != "" {
-			taken = append(taken, box(m.at, s.processLine(m.lane)+23, m.text))
+			taken = append(taken, box(m.at, s.processLine(m.lane)+eventBelow-1, m.text))
 		}
 	}
 	shares := []int{50} // from the middle of an arrow outwards
@@ -51,6 +94,7 @@ func (s *scene) placeLabels() {
 			at, y := s.along(m.mark, share)
 			if b := box(at, y, m.text); b.Min.X >= 0 && b.Max.X <= s.wide && !slices.ContainsFunc(taken, b.Overlaps) {
 				m.share = share
+				s.ahead = max(s.ahead, b.Dx()/2)
 				taken = append(taken, b)
 				break
 			}
@@ -59,6 +103,44 @@ func (s *scene) placeLabels() {
 			m.text = ""
 		}
 	}
+}
+
+// label writes the label of a message or of an event. It appears once the playhead has reached its middle.
+func (s *scene) label(b *strings.Builder, m shown) {
+	look, at, y := "event", m.at, s.processLine(m.lane)+eventBelow
+	if m.shape == arrow {
+		look = "label"
+		at, y = s.along(m.mark, m.share)
+	}
+	first, second, isWrapped := strings.Cut(m.text, "\n")
+	text := escaped(first)
+	if isWrapped {
+		text += fmt.Sprintf(" <tspan x=%s dy=%d>%s</tspan>", s.x(at), lineHigh, escaped(second))
+	}
+	fmt.Fprintf(b, `<text class="%s %s" data-at=%.3f x=%s y=%d>%s</text>`,
+		look, m.look, at.Seconds(), s.x(at), y+4, text)
+}
+
+// extents returns a pair for each event and each label of a message, in order: its time on the page in seconds, and
+// how many pixels it reaches to the left. With them, the script never steps so far that one is scrolled past unseen.
+func (s *scene) extents() [][2]float64 {
+	if !s.messages {
+		return nil // a race always fits the screen
+	}
+	const dotRadius = 5
+	var all [][2]float64
+	for _, m := range s.marks {
+		at := m.at
+		if m.shape == arrow && m.text != "" {
+			at, _ = s.along(m.mark, m.share)
+		} else if m.shape != dot {
+			continue
+		}
+		seconds := float64((at + time.Millisecond - 1).Milliseconds()) / 1000 // no earlier than the label's data-at
+		all = append(all, [2]float64{seconds, float64(dotRadius + textWidth(m.text)/2)})
+	}
+	slices.SortStableFunc(all, func(a, b [2]float64) int { return cmp.Compare(a[0], b[0]) })
+	return all
 }
 
 // processLine returns the height of the line of a process.

@@ -2,21 +2,19 @@ package player
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 	"sort"
 	"strings"
 	"time"
 
-	"fence/fencekit/audit"
 	"fence/fencekit/logical"
 	"fence/fencekit/steps"
 	"fence/fencekit/trace"
 	"fence/internal/display"
 	"fence/internal/label"
-	"fence/internal/sliceutil"
 	"fence/internal/textutil"
+	"fence/internal/timetext"
 	"fence/internal/usererr"
 	"fence/plots"
 )
@@ -40,6 +38,10 @@ func Log(l *trace.Log, title string, notes ...string) (*Page, error) {
 func Explained(l *trace.Log, d *steps.Diagram, title string, notes ...string) (*Page, error) {
 	if len(l.Events) == 0 {
 		return nil, pkg.Errorf("%s: the log has no events", cmp.Or(title, "log"))
+	}
+	if l.IsLease() && l.Events[len(l.Events)-1].At >= time.Second { // as fence run does for the family locks
+		l = new(*l)
+		l.Header.InSeconds = true
 	}
 	s := &scene{messages: true}
 	p := &Page{heading: cmp.Or(title, "A log of "+fmt.Sprint(len(l.Events))+" events"), notes: notes, scenes: []*scene{s}, Command: l.Header.Command}
@@ -102,14 +104,16 @@ type moment struct {
 
 // moments divides the events from first to before n. Of each moment only what tells most is said:
 // not that a timer ran out, nor the messages of a request.
-func moments(l *trace.Log, first, n int, found map[int][]string) (all []moment) {
+func moments(l *trace.Log, first, n int, found map[int]*eventFindings) (all []moment) {
 	weight, begun := 0, false
 	for i := first; i < n; i++ {
 		e := l.Events[i]
 		name, look, tells, text := eventName(&e), "", 2, textutil.Capitalize(l.Timed(e).Sentence())+"."
 		switch f := found[i]; {
+		case f != nil && f.isViolation:
+			name, look = f.name, "bad"
 		case f != nil:
-			name, look = "✗ "+f[0], "bad"
+			name = f.name
 		case e.Kind == trace.KindTimer:
 			look, tells = "small", 0
 		case e.Kind == trace.KindSend, e.Kind == trace.KindRecv:
@@ -130,9 +134,9 @@ func moments(l *trace.Log, first, n int, found map[int][]string) (all []moment) 
 			m.look, m.sentences = cmp.Or(look, m.look), append(m.sentences, text)
 		}
 		if f := found[i]; f != nil {
-			m.findings = append(m.findings, f[1:]...)
+			m.findings = append(m.findings, f.sentences...)
 		}
-		m.last, m.name, begun = i, cmp.Or(m.name, name), begun || e.Kind == trace.KindBegin
+		m.last, m.name, begun = i, cmp.Or(m.name, wrapLabel(name)), begun || e.Kind == trace.KindBegin
 	}
 	return all
 }
@@ -164,8 +168,9 @@ func explain(all []moment, d *steps.Diagram) {
 // places returns where each event stands, and behind them the end: moments are as far apart as their labels need.
 func (s *scene) places(l *trace.Log, all []moment, n int) []time.Duration {
 	at, x, ends, labelled := make([]time.Duration, n+1), 0, map[string]int{}, -95
-	for k, m := range all {
-		half := 6 + 4*len([]rune(m.name)) // a letter takes 8 pixels
+	lastTick := ""
+	for _, m := range all {
+		half := 6 + textWidth(m.name)/2
 		x = max(x+26, ends[m.actor]+half)
 		ends[m.actor] = x + half
 		s.ahead = max(s.ahead, half, 55)
@@ -173,71 +178,25 @@ func (s *scene) places(l *trace.Log, all []moment, n int) []time.Duration {
 		for i := m.first; i <= m.last; i++ {
 			at[i] = pixel * time.Duration(x)
 		}
-		if x >= labelled+95 && (k == 0 || m.time != all[k-1].time) {
-			s.ticks = append(s.ticks, tick{at[m.first], l.Tick(m.time.Round(100 * time.Microsecond))})
+		text := tickText(l, m.time)
+		if x >= labelled+95 && text != lastTick {
+			s.ticks = append(s.ticks, tick{at[m.first], text})
+			s.wide = max(s.wide, x+textWidth(text))
 			labelled = x
 		}
+		lastTick = text
 	}
 	s.to = pixel * time.Duration(s.wide)
 	at[n] = s.to
 	return at
 }
 
-// gravest are the findings that a reader has to see first, and what the page calls them. Others have the names of their counters.
-var gravest = [][2]string{{"work_destroyed", "newer work destroyed"}, {"unlocked_applied", "unlocked write applied"},
-	{"both_held", "two act as holders"}, {"outlived", "its lease was over"}, {"both_held_ms", "two acted as holders"}}
-
-// judge audits a log. For each event that completes a finding it returns the gravest one's name, and up to two sentences.
-// Worst is the event that completes the finding of the heading.
-func (p *Page) judge(l *trace.Log) (found map[int][]string, worst int) {
-	report, err := audit.Of(l)
-	if errors.Is(err, errors.ErrUnsupported) && p.notes == nil {
-		p.notes = []string{err.Error()}
+// tickText formats a time for the axis: as a time of day if the log has those, and otherwise since the start.
+func tickText(l *trace.Log, at time.Duration) string {
+	if l.Header.Origin.IsZero() {
+		return timetext.Rounded(at)
 	}
-	if err != nil {
-		return nil, 0 // there are no rules for such a log
-	}
-	if p.notes == nil {
-		known := sliceutil.Where(report.Verdicts, func(v audit.Verdict) bool { return v.Outcome != audit.Unknown })
-		p.notes = sliceutil.Map(known, audit.Verdict.String)
-	}
-	rank := func(f audit.Finding) int {
-		if i := slices.IndexFunc(gravest, func(g [2]string) bool { return g[0] == f.Counter }); i >= 0 {
-			return i
-		}
-		isItsRule := func(v audit.Verdict) bool { return v.Property == f.Counter }
-		if i := slices.IndexFunc(report.Verdicts, isItsRule); i >= 0 {
-			return len(gravest) + i
-		}
-		return len(gravest) + len(report.Verdicts)
-	}
-	slices.SortStableFunc(report.Findings, func(f, g audit.Finding) int { return cmp.Compare(rank(f), rank(g)) })
-	found = map[int][]string{}
-	for i, f := range report.Findings {
-		name := strings.ReplaceAll(f.Counter, "_", " ")
-		if k := rank(f); k < len(gravest) {
-			name = gravest[k][1]
-		} else if k < len(gravest)+len(report.Verdicts) {
-			name = "violates " + label.Rule(name)
-		}
-		if i == 0 {
-			p.heading += ": " + name
-		}
-		if len(f.Events) == 0 {
-			continue // such as a process that never ran
-		}
-		last, text := f.Events[len(f.Events)-1], "✗ "+f.Sentence+"."
-		if len(found) == 0 {
-			worst = last
-		}
-		if found[last] == nil {
-			found[last] = []string{name}
-		}
-		if len(found[last]) < 3 && !slices.Contains(found[last], text) {
-			found[last] = append(found[last], text)
-		}
-	}
-	return found, worst
+	return l.Tick(at.Round(100 * time.Microsecond))
 }
 
 // leases adds what the lock service grants, and the times for which a client acts as holder without it.
@@ -296,6 +255,7 @@ func (s *scene) passages(l *trace.Log, lanes map[string]int, first int, at []tim
 		if kind, ok := sent.Get("type"); ok && strings.Trim(m.text, "m0123456789") == "" {
 			m.text = labels.Of(kind) // the name is a number
 		}
+		m.text = display.Cut(display.Line(m.text), lineColumns)
 		m.look = messageLook(sent.First("type"))
 		if x.Lost {
 			m.look = "lost"
@@ -327,9 +287,9 @@ func (s *scene) lasting(l *trace.Log, lanes map[string]int, first int, at []time
 
 // eventName is the name of an event, or what it begins, or its kind where the arrows and bars do not tell it.
 func eventName(e *trace.Event) string {
-	const most = 14
+	const longestID = 14
 	name, _ := e.Get("id")
-	if len(name) > most { // those that instruments make tell a reader nothing
+	if len(name) > longestID { // those that instruments make tell a reader nothing
 		name, _ = e.Get("text")
 	}
 	switch e.Kind {
@@ -342,5 +302,5 @@ func eventName(e *trace.Event) string {
 	default:
 		name = cmp.Or(name, string(e.Kind))
 	}
-	return display.Cut(name, most)
+	return name
 }

@@ -50,7 +50,7 @@ func (s *scene) band(b *strings.Builder, m shown) {
 	b.WriteString("</g>")
 }
 
-// curves writes the writes stopped and the work destroyed over the dial. The script places their points and counts.
+// curves writes the writes stopped and the newer work overwritten over the dial. The script places their points and counts.
 func (b *board) curves(w *strings.Builder) {
 	most := slices.MaxFunc(b.Rows[lease.Check.Name], func(x, y [2]int64) int { return int(x[0] - y[0]) })[0]
 	w.WriteString("<div class=curves>")
@@ -60,7 +60,7 @@ func (b *board) curves(w *strings.Builder) {
 		look, what, top string
 	}{
 		{1, b.Writes, "cost", "of all writes stopped", "100 %"},
-		{0, max(most, 1), "bad", "writes destroy newer work", fmt.Sprint(max(most, 1))},
+		{0, max(most, 1), "bad", b.harm.curve, fmt.Sprint(max(most, 1))},
 	} {
 		fmt.Fprintf(w, `<figure class=%s data-count=%d data-most=%d><figcaption><strong></strong> %s</figcaption>
 <small>%s</small><small>0</small><div><svg viewBox="0 0 %d 1" preserveAspectRatio=none aria-hidden=true>`,

@@ -11,7 +11,7 @@
 /** @param {string} id @returns {HTMLElement} */
 const the = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
-/** @type {{races: Race[], board: Board | null}} */
+/** @type {{races: Race[], board: Board | null, extents: [number, number][] | null}} */
 const data = JSON.parse(the("data").textContent ?? "");
 const OFF = -1;
 const grouped = new Intl.NumberFormat("en");
@@ -31,6 +31,32 @@ let flags = [];
 /** @type {number | undefined} */
 let playing;
 
+/** Reports whether a mark belongs only to other margins. @param {HTMLElement} mark @param {number} margin */
+const isGone = ({ dataset }, margin) => margin < Number(dataset.low) || margin >= Number(dataset.high);
+
+/** Returns the headings and sentences of the race at a setting. @param {number} margin @param {boolean} fence */
+const told = (margin, fence) => [...story.querySelectorAll("li")]
+  .filter((li) => !isGone(li, margin) && li.dataset.fence !== (fence ? "off" : "on"));
+
+/**
+ * Returns one step for each instant that has sentences, with all of them.
+ * @param {number} margin @param {boolean} fence @returns {Step[]}
+ */
+function stepsOf(margin, fence) {
+  const sentences = told(margin, fence).filter((li) => li.classList.contains("step"));
+  return [...Map.groupBy(sentences, (li) => Number(li.dataset.at))]
+    .map(([at, items]) => ({ at, text: items.map((li) => li.textContent?.trim()).join(" ") }));
+}
+
+/** Lays all that the race can say, at any setting, invisibly under the current sentence. */
+function reserveRoom() {
+  const margins = new Set([...story.querySelectorAll("li")].map((li) => Number(li.dataset.low ?? OFF)));
+  const all = [...margins].flatMap((margin) => [...stepsOf(margin, false), ...stepsOf(margin, true)]);
+  const texts = new Set(all.map((s) => s.text));
+  const copies = [...texts].map((textContent) => Object.assign(document.createElement("p"), { textContent }));
+  the("narration").replaceChildren(the("say"), ...copies);
+}
+
 /** Shows a race: what the margin and the fence leave of it. */
 function show() {
   if (!scenes[chosen.race]) {
@@ -40,16 +66,15 @@ function show() {
   if (scene !== scenes[chosen.race][0]) {
     [scene, story] = scenes[chosen.race];
     the("race").replaceChildren(scene, story);
+    reserveRoom();
   }
   document.body.classList.toggle("fenced", chosen.fence);
   for (const mark of the("race").querySelectorAll("[data-low]")) {
-    const { low, high } = /** @type {HTMLElement} */ (mark).dataset;
-    mark.classList.toggle("gone", chosen.margin < Number(low) || chosen.margin >= Number(high));
+    mark.classList.toggle("gone", isGone(/** @type {HTMLElement} */ (mark), chosen.margin));
   }
-  const told = [.../** @type {NodeListOf<HTMLElement>} */ (story.querySelectorAll("li:not(.gone)"))]
-    .filter((li) => !li.dataset.fence || (li.dataset.fence === "on") === chosen.fence);
-  steps = told.filter((li) => li.className === "step").map((li) => ({ at: Number(li.dataset.at), text: li.textContent?.trim() ?? "" }));
-  the("title").textContent = told.find((li) => li.classList.contains("title"))?.textContent?.trim() ?? document.title;
+  steps = stepsOf(chosen.margin, chosen.fence);
+  const title = told(chosen.margin, chosen.fence).find((li) => li.classList.contains("title"));
+  the("title").textContent = title?.textContent?.trim() ?? document.title;
   flags = [...scene.querySelectorAll("[data-at]")]
     .map((mark) => ({ mark, at: Number(/** @type {HTMLElement} */ (mark).dataset.at), shown: !mark.classList.contains("later") }));
   scene.ariaValueMax = String(steps.length);
@@ -58,6 +83,34 @@ function show() {
 
 /** @returns {[number, number]} the beginning and the end of the race, in seconds */
 const span = () => [Number(scene.dataset.from), Number(scene.dataset.to)];
+
+/** @returns {number} how many pixels of a picture that scrolls are in view left of the playhead */
+function pastInView() {
+  const width = the("race").clientWidth;
+  return width - Math.min(Number(scene.dataset.ahead), width / 2);
+}
+
+/**
+ * Returns where the playhead stops, in order: at both ends, at each step, and between two steps wherever an event
+ * would otherwise be scrolled past unseen.
+ * @returns {number[]}
+ */
+function stops() {
+  const [from, to] = span();
+  const all = new Set([from, ...steps.map((s) => s.at), to]);
+  const extents = data.extents ?? [];
+  if (scene.offsetWidth > the("race").clientWidth) {
+    const past = pastInView();
+    const secondsPerPixel = (to - from) / scene.offsetWidth;
+    for (const [at, reach] of extents) {
+      const latest = at + Math.max(past - reach, 0) * secondsPerPixel;
+      if (![...all].some((stop) => at <= stop && stop <= latest)) {
+        all.add(extents.findLast(([other]) => other <= latest)?.[0] ?? at);
+      }
+    }
+  }
+  return [...all].sort((a, b) => a - b);
+}
 
 /** Moves the playhead, which nothing outruns. @param {number} at */
 function seek(at) {
@@ -70,8 +123,7 @@ function seek(at) {
   /** @type {HTMLElement} */ (scene.querySelector(".head")).style.left = `min(100% - 4px, ${share}% + ${wide})`;
   const view = the("race");
   if (scene.offsetWidth > view.clientWidth) {
-    const ahead = Math.min(Number(scene.dataset.ahead), view.clientWidth / 2); // the rest of the view has the past
-    view.scrollLeft = (scene.offsetWidth * share) / 100 + ahead - view.clientWidth;
+    view.scrollLeft = (scene.offsetWidth * share) / 100 - pastInView();
   }
   for (const flag of flags) {
     if (flag.shown !== flag.at <= now) {
@@ -103,19 +155,19 @@ function play() {
   if (now >= to) {
     seek(from);
   }
-  const stops = [now, ...new Set(steps.map((s) => s.at).filter((at) => at > now)), to];
-  const each = Math.min(1400, Math.max(250, 10000 / stops.length));
+  const route = [now, ...stops().filter((at) => at > now)];
+  const each = Math.min(1400, Math.max(250, 10000 / route.length));
   const begun = performance.now();
   the("play").textContent = "Pause";
   const frame = (/** @type {number} */ time) => {
     const passed = Math.max(0, time - begun) / each;
     const i = Math.floor(passed);
-    if (i >= stops.length - 1) {
+    if (i >= route.length - 1) {
       pause();
       seek(to);
       return;
     }
-    seek(stops[i] + (still ? 0 : (stops[i + 1] - stops[i]) * (passed - i)));
+    seek(route[i] + (still ? 0 : (route[i + 1] - route[i]) * (passed - i)));
     playing = requestAnimationFrame(frame);
   };
   playing = requestAnimationFrame(frame);
@@ -124,9 +176,7 @@ function play() {
 /** Goes to the next event, or to the one before. @param {number} way */
 function step(way) {
   pause();
-  const [from, to] = span();
-  const stops = [from, ...steps.map((s) => s.at), to];
-  seek((way > 0 ? stops.find((at) => at > now + 1e-6) : stops.findLast((at) => at < now - 1e-6)) ?? now);
+  seek((way > 0 ? stops().find((at) => at > now + 1e-6) : stops().findLast((at) => at < now - 1e-6)) ?? now);
 }
 
 /** Shows the counts at the margin. @param {Board} board */
@@ -162,8 +212,8 @@ function count(board) {
 
 /**
  * Moves the point on each curve, and writes its count above it. Without a check there is a count and no point.
- * @param {Board} board @param {[number, number]} pair work destroyed and writes stopped
- * @param {string} limit follows the count of destroyed work
+ * @param {Board} board @param {[number, number]} pair newer work overwritten, and writes stopped
+ * @param {string} limit follows the count of overwritten work
  */
 function point(board, pair, limit) {
   for (const figure of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll("[data-count]"))) {
@@ -181,7 +231,7 @@ function point(board, pair, limit) {
   }
 }
 
-/** Shows what is chosen, and says it in the address. */
+/** Shows what is chosen. */
 function choose() {
   show();
   if (data.board) {
@@ -189,7 +239,9 @@ function choose() {
   }
 }
 
+/** Records the reader's choice in the address. A note on the earlier address or choice no longer applies. */
 function keep() {
+  the("note").textContent = "";
   if (!data.board) {
     return;
   }
@@ -235,11 +287,14 @@ function findRace(kind) {
   const fits = all.filter(({ shows: [low, high] }) => low <= chosen.margin && chosen.margin < high);
   const from = fits.length ? fits : all;
   const { i, shows: [low, high] } = from.find((r) => r.i > chosen.race) ?? from[0];
-  the("note").textContent = fits.length || chosen.margin === OFF ? "" : "This page has no example at that margin, so the margin was moved.";
+  const movesMargin = fits.length === 0 && chosen.margin !== OFF;
   chosen.race = i;
   chosen.margin = Math.min(Math.max(chosen.margin, low), high - 1);
   start();
   keep();
+  if (movesMargin) {
+    the("note").textContent = "This page has no example at that margin, so the margin was moved.";
+  }
   the("race").scrollIntoView({ block: "nearest" });
   the("title").scrollIntoView({ block: "nearest" });
 }
@@ -315,5 +370,6 @@ if (notebook?.srcdoc) { // its frame becomes as high as the page
   new ResizeObserver(() => { notebook.style.height = `${document.documentElement.offsetHeight}px`; }).observe(document.documentElement);
 }
 document.body.classList.add("live");
+reserveRoom();
 read();
 start();

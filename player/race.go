@@ -71,12 +71,13 @@ func newRace(e fencekit.Experiment, picked fencekit.Picked) (*race, error) {
 	}
 	r.addLanes()
 	for _, r.stretch = range r.stretches {
-		r.add(slices.Concat(r.service(), r.beliefs(), r.washesOf(r.runs[0]), r.carets(), r.storage(0), r.storage(1),
-			r.staircase(0), r.staircase(1), r.margins(), r.words()), r.low, r.high)
+		r.add(slices.Concat(r.service(), r.beliefs(), r.washesOf(r.runs[0]), r.carets(), r.pauses(),
+			r.storage(0), r.storage(1), r.staircase(0), r.staircase(1), r.margins(), r.words()), r.low, r.high)
 		for fence, posture := range posturesAt(r.low) {
 			r.score(r.runs[fence], posture, r.low)
 		}
 	}
+	r.assignRows()
 	for _, posture := range lease.Postures() {
 		if posture.Rule == lease.Always || posture.Rule == lease.NotBelow {
 			continue // the picture has these, and only the table has the others
@@ -135,9 +136,6 @@ func (s *scene) add(marks []mark, low, high int) {
 			s.marks[i].high = high
 		} else {
 			s.marks = append(s.marks, shown{m, low, high})
-		}
-		if m.shape == caret && !slices.Contains(s.withCarets, m.lane) {
-			s.withCarets = append(s.withCarets, m.lane)
 		}
 	}
 }
@@ -266,7 +264,10 @@ func (r *race) beliefs() (marks []mark) {
 			}
 			switch {
 			case p.Paused:
-				m.look, m.text = "stopped", r.pauseLabel(b.Actor, p)
+				m.look, m.text = "stopped", "paused"
+				if p.Bare {
+					m.text = "paused, its lease is over|lease over"
+				}
 			case p.Bare:
 				m.look, m.text = "bare", "still thinks it has the lock|thinks it has the lock|no lock!"
 			default:

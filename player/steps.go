@@ -32,12 +32,12 @@ input:checked+label~label{display:none}
 input:checked~input{position:absolute;opacity:0;pointer-events:none}
 main:has(input:checked~input) .after,main:not(:has(input:checked~input)) .before{display:none}
 label[for]{cursor:pointer}
-figcaption{display:flex;gap:.7em;align-items:center;padding:.4em 0;min-height:2.9em}
+figcaption{display:flex;gap:.7em;align-items:baseline;padding:.4em 0;min-height:2.9em}
 figcaption label{border:1px solid #777;border-radius:.3em;padding:.3em .8em;white-space:nowrap;user-select:none}
 figcaption label:not([for]){color:#888;border-color:#ccc}
 .tall figure{position:static}
 .tall img{max-height:none}
-.tall figcaption{position:sticky;bottom:0;background:#fff}
+.tall figcaption{align-items:center;position:sticky;bottom:0;background:#fff}
 footer{color:#444;font-size:.9em}`
 
 // Steps returns a page that goes through a diagram step by step. Until the last step it shows the diagram's question

@@ -39,6 +39,10 @@ func TestPlayerPlays(t *testing.T) {
 		{"mutex/token-ring-impatient", "<h1 id=title>mutual exclusion: token-ring-impatient: violates mutual"},
 		{"mutex/token-ring-impatient", "3 processes and the seed 1."},
 		{"mutex/ricart-agrawala -n 8", "The first 500 of "},
+		{"deadlock/central-bystander", "central-bystander: violates &#34;victims are on the cycle&#34;</h1>"},
+		{"locks/kubernetes", ">12.139 s</text>"},
+		{"--failover lossy --trials 200", "<th scope=col>newer work overwritten"},
+		{"--failover lossy --trials 200", "<th scope=row>Fence<td>120<td>"},
 		{"mine.log", "B receives m."},
 		{"run.log", "<h1 id=title>run.log"},
 		{"incident.log", "<h1 id=title>incident.log: newer work destroyed"},
@@ -83,6 +87,7 @@ func TestPlayerPlaysTheRunOfEveryAlgorithm(t *testing.T) {
 			if strings.Contains(page, ": Violated, because") != (run.Code == cli.ExitFound) {
 				t.Errorf("%s: fence run exits with %d, and the page disagrees", name, run.Code)
 			}
+			checkVerdict(t, name, page)
 			log := frame.Must(trace.Read(strings.NewReader(run.Out)))
 			algorithm, setting, err := f.Logged(log.Header)
 			if err != nil {
@@ -111,6 +116,28 @@ func TestPlayerPlaysTheRunOfEveryAlgorithm(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+// checkVerdict checks that the heading and the marks of a page agree with the verdicts below its picture, and that no
+// label is cut.
+func checkVerdict(t *testing.T, name, page string) {
+	t.Helper()
+	heading := regexp.MustCompile(`<h1 id=title>(.*?)</h1>`).FindStringSubmatch(page)[1]
+	isViolated := strings.Contains(page, ": Violated, because")
+	if hasCross := strings.Contains(page, "✗"); hasCross != isViolated {
+		t.Errorf("%s: a rule is violated: %t, but the page has a ✗: %t", name, isViolated, hasCross)
+	}
+	allHold := !isViolated && !strings.Contains(page, ": Unknown, because")
+	if strings.HasSuffix(heading, ": all rules hold") != allHold {
+		t.Errorf("%s: all rules hold: %t, but the heading is %q", name, allHold, heading)
+	}
+	_, rule, namesRule := strings.Cut(heading, ": violates ")
+	if namesRule && !strings.Contains(page, "<li>"+strings.Trim(rule, `"`)+": Violated") {
+		t.Errorf("%s: the heading %q names a rule that is not violated", name, heading)
+	}
+	if label := regexp.MustCompile(`<text class="(event|label)[^>]*>[^/]*…`).FindString(page); label != "" {
+		t.Errorf("%s: a label is cut: %s", name, label)
 	}
 }
 
