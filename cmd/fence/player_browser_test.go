@@ -81,7 +81,8 @@ func TestBrowserCountsAsTheCommandLine(t *testing.T) {
 			}
 			var lines []string
 			for _, r := range rows {
-				lines = append(lines, fmt.Sprint(r["posture"], " ", r["work_destroyed"], " ", r["aborted"].(float64)+r["refused"].(float64)))
+				stopped := r["aborted"].(float64) + r["refused"].(float64)
+				lines = append(lines, fmt.Sprint(r["posture"], " ", r["newer_overwritten"], " ", stopped))
 			}
 			want = append(want, lines)
 		}
@@ -196,6 +197,9 @@ func TestBrowserFollowsTheReader(t *testing.T) {
 	const note = `document.getElementById("note").textContent`
 	if !awaited[bool](t, b, comesTrue(note+`.includes("race=9/C9.9, x=1")`)) {
 		t.Errorf("an address that is not there: %q", evaluated[string](t, b, note))
+	}
+	if left := evaluated[string](t, b, `the("fence").click(), `+note); left != "" {
+		t.Errorf("after a valid choice the note is still %q", left)
 	}
 	if found := b.open(t, "bad.html", 400, "light"); len(found) > 0 || evaluated[int](t, b, `document.images.length`) > 0 {
 		t.Errorf("a label is not text: %v", found)

@@ -52,9 +52,9 @@ const flawsAtEachStop = `(async () => {
 func TestBrowserStepsThroughAlgorithmsOnAPhone(t *testing.T) {
 	t.Chdir(t.TempDir())
 	b := newTab(t)
-	for _, algorithm := range []string{"consensus/raft", "commit/two-phase", "mutex/token-ring-impatient"} {
+	for _, algorithm := range []string{"consensus/raft", "commit/two-phase", "ordering/arrival-order"} {
 		MustRun(t, "player", algorithm, "-o", "run.html")
-		for _, width := range []int64{1280, 390} {
+		for _, width := range []int64{1280, 390, 360} {
 			b.open(t, "run.html", width, "light")
 			evaluated[bool](t, b, `pause(), seek(+(scene.querySelector(".event.bad")?.dataset.at ?? steps[7].at)), true`)
 			b.photograph(t, fmt.Sprintf("player-stop-%s-%d.png", strings.ReplaceAll(algorithm, "/", "-"), width))

@@ -47,7 +47,7 @@ const readRace = `(() => {
 	});
 	return {ID: data.races[chosen.race].id, From: from, Begin: steps[0].at + 0.002, To: to,
 		Margin: chosen.margin < 0 ? "" : data.board.margins[chosen.margin],
-		Carets: all(".caret", "path"), Pauses: all("foreignObject:has(.stopped)"), Washes: all(".wash"),
+		Carets: all(".caret", "path"), Pauses: all(".pause"), Washes: all(".wash"),
 		Leases: all("foreignObject[y='19'], .tag"), Writes: all(".write", "circle, path"),
 		Stairs: all(".stair", "line"),
 		Outcomes: Object.fromEntries([...document.querySelectorAll("[data-posture]")]
@@ -201,10 +201,9 @@ func (p drawnRace) compareFaults(t *testing.T, story *trace.Story) {
 		t.Errorf("only %d of the carets %v are steps or failovers of the run", steps, p.Carets)
 	}
 	for _, pause := range story.Pauses {
-		isWide := pause.Length().Seconds() > (p.To-p.From)/3 // a shorter one has no room for words on a phone
 		isDrawn := pause.Actor == client && pause.From.Seconds() > p.Begin
-		if isDrawn && isWide && !hasWord(p.Pauses, timetext.Short(pause.For)) {
-			t.Errorf("no bar says that the pause lasts %v: %v", pause.For, p.Pauses)
+		if isDrawn && !hasWord(p.Pauses, timetext.Short(pause.For)) {
+			t.Errorf("no label says that the pause lasts %v: %v", pause.For, p.Pauses)
 		}
 	}
 }

@@ -75,10 +75,11 @@ func TestBrowserShowsTheReport(t *testing.T) {
 	for _, c := range []struct {
 		width  int64
 		scheme string
-	}{{1280, "light"}, {1280, "dark"}, {980, "light"}, {768, "light"}, {390, "light"}, {390, "dark"}} {
+	}{{1280, "light"}, {1280, "dark"}, {980, "light"}, {768, "light"}, {390, "light"}, {360, "dark"}} {
 		t.Run(fmt.Sprint(c.width, "-", c.scheme), func(t *testing.T) { checkReportLayout(t, b, c.width, c.scheme) })
 	}
 	t.Run("slider", func(t *testing.T) { checkReportSlider(t, b) })
+	t.Run("back", func(t *testing.T) { checkSlidersAfterBack(t, b, "out/index.html") })
 	t.Run("print", func(t *testing.T) {
 		pdf, err := chromedp.Run(b.ctx, chromedp.PrintToPDF())
 		if err != nil || CheckPicture("pdf", string(pdf)) != nil {

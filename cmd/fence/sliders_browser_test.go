@@ -117,6 +117,8 @@ func TestBrowserSliders(t *testing.T) {
 	t.Run("mouse and touch", func(t *testing.T) { b.pointsAtCells(t, table) })
 	t.Run("pin beside cells", func(t *testing.T) { b.pinsBesideCells(t, table) })
 	t.Run("text stays text", b.showsMarkupAsText)
+	t.Run("long values", b.fitsLongValues)
+	t.Run("back", func(t *testing.T) { checkSlidersAfterBack(t, b, "plot.html") })
 	t.Run("no scripts", func(t *testing.T) {
 		off := emulation.SetScriptExecutionDisabledParams{Value: true}
 		frame.Must(chromedp.Call(b.ctx, emulation.SetScriptExecutionDisabled, off))
@@ -221,6 +223,22 @@ func (b *tab) showsMarkupAsText(t *testing.T) {
 		evaluated[int](t, b, `all("u").length`) > 0 {
 		t.Error("a label has become an element")
 	}
+}
+
+func (b *tab) fitsLongValues(t *testing.T) {
+	const name = "recording_of_the_pauses_of_the_checkout_service"
+	values := []string{"short", "file(recordings/checkout_service_eu_west_1_pauses.csv)"}
+	table := study.From(frame.Must(frame.New(frame.Strings(name, values),
+		frame.Strings("name", []string{"a", "a"}), frame.Floats("y", []float64{1, 2}))))
+	table.Bars("name", "y").Slider(name).Save("long.html")
+	b.openSliders(t, "long.html", 360, "light")
+	for i, value := range values {
+		wide := evaluated[int](t, b, fmt.Sprintf(`slide(%d), document.documentElement.scrollWidth`, i))
+		if wide > 360 {
+			t.Errorf("at the value %s, the page is %d pixels wide", value, wide)
+		}
+	}
+	b.photograph(t, "sliders-long-value.png")
 }
 
 // swapTimes moves both sliders once in each frame, and returns how many milliseconds each swap and its layout took.
