@@ -96,6 +96,7 @@ func (r *race) leaseLabel(x trace.Lease, row int) (text string, tags []mark) {
 
 // tag writes the token of a short lease below its bar.
 func (s *scene) tag(b *strings.Builder, m shown) {
+	at := min(m.at, s.to-(s.to-s.from)/40) // the playhead stops short of the edge, and would cut the text
 	fmt.Fprintf(b, `<text%s class="tag %s" x=%s dx=3 y=%d><tspan>token </tspan>%s</text>`,
-		s.when(m), s.side(m.at, 7), s.x(m.at), nameHigh+barHigh+15*(1+m.to), escaped(m.text))
+		s.when(m), s.side(at, 10), s.x(at), nameHigh+barHigh+15*(1+m.to), escaped(m.text))
 }

@@ -38,7 +38,7 @@ const flawsOfSteps = `(() => {
 	}
 	const flags = all(".flag").flatMap(e => [...e.children].find(form => form.checkVisibility()) ?? []);
 	for (const pause of all(".pause")) {
-		for (const other of [...flags, ...all("text")].filter(e => e !== pause)) {
+		for (const other of [...flags, ...all("text")].filter(e => e !== pause && e.textContent)) {
 			const [p, q] = [box(pause), box(other)];
 			if (p.left < q.right && q.left < p.right && p.top + 2 < q.bottom && q.top + 2 < p.bottom) {
 				flaws.add(other.textContent + " covers " + pause.textContent);
