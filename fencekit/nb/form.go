@@ -18,7 +18,8 @@ func formOf(controls []Control) string {
 
 // html is one control. Its value is read and sent by the script.
 func (c Control) html() string {
-	initial := fmt.Sprintf(`data-initial="%s"`, html.EscapeString(c.initial))
+	// With autocomplete, a browser that returns to the page may restore a value without sending an event.
+	initial := fmt.Sprintf(`autocomplete="off" data-initial="%s"`, html.EscapeString(c.initial))
 	switch c.kind {
 	case choice:
 		var b strings.Builder

@@ -137,7 +137,10 @@ func (v harmView) atMargin(row int) string {
 // suggestMoreTrials returns a sentence if one of the rows is undecided only because its limits are wide, and otherwise
 // "".
 func (v harmView) suggestMoreTrials(rows []int) string {
-	if v.onlyRecordedSentence() != "" || v.describeUnreached() != "" {
+	isShortRecording := func(c evidence.Caveat) bool { return c.Kind == evidence.ShortRecording }
+	isLimitedByRecording := v.onlyRecordedSentence() != "" ||
+		slices.ContainsFunc(evidence.Caveats(v.Frame), isShortRecording)
+	if isLimitedByRecording || v.describeUnreached() != "" {
 		// more trials do not lower these parts of a limit
 		return ""
 	}
