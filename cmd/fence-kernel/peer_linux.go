@@ -12,8 +12,9 @@ import (
 	"syscall"
 )
 
-// peerUser returns the user of a connection's other end, if that is a socket of this machine.
-func peerUser(conn net.Conn) (user int, isKnown bool) {
+// peerUser returns the user of a connection's other end, if that is a socket of this machine. The user is unidentified
+// if the system lists the socket, but does not say whose it is.
+func peerUser(conn net.Conn) (user int, isFound bool) {
 	if unix, ok := conn.(*net.UnixConn); ok {
 		return unixPeerUser(unix)
 	}
@@ -21,22 +22,22 @@ func peerUser(conn net.Conn) (user int, isKnown bool) {
 	own := tableForms(conn.LocalAddr().(*net.TCPAddr))
 	for s := range tcpSockets() {
 		if slices.Contains(peer, s.local) && slices.Contains(own, s.remote) {
-			return s.owner(unmappedUser())
+			return s.owner(unmappedUser()), true
 		}
 	}
 	return 0, false
 }
 
-func unixPeerUser(conn *net.UnixConn) (user int, isKnown bool) {
+func unixPeerUser(conn *net.UnixConn) (user int, isFound bool) {
 	raw, _ := conn.SyscallConn() // it fails only for a nil connection
 	_ = raw.Control(func(fd uintptr) {
 		peer, err := syscall.GetsockoptUcred(int(fd), syscall.SOL_SOCKET, syscall.SO_PEERCRED)
 		if err == nil {
 			user = int(peer.Uid)
-			isKnown = true
+			isFound = true
 		}
 	})
-	return user, isKnown
+	return user, isFound
 }
 
 // isListed reports whether the system's table of sockets has a TCP listener. The table of WSL 1 is empty.
@@ -59,13 +60,13 @@ type tcpSocket struct{ local, remote, user, inode string }
 
 // owner returns the user of a socket. The table names root for a socket that has been closed, and gives all users
 // that this process's user namespace does not map the same number, which is unmapped.
-func (s tcpSocket) owner(unmapped string) (user int, isKnown bool) {
+func (s tcpSocket) owner(unmapped string) int {
 	isClosed := s.inode == "0"
-	if isClosed || s.user == unmapped {
-		return 0, false
-	}
 	user, err := strconv.Atoi(s.user)
-	return user, err == nil
+	if isClosed || s.user == unmapped || err != nil {
+		return unidentified
+	}
+	return user
 }
 
 // tcpSockets yields the sockets of this network namespace. A table may skip a socket while others open and close, so

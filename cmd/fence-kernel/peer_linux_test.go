@@ -71,15 +71,15 @@ func TestClosedSocketsAndUnmappedUsersHaveNoOwner(t *testing.T) {
 	for _, c := range []struct {
 		socket   tcpSocket
 		unmapped string
-		isKnown  bool
+		want     int
 	}{
-		{tcpSocket{user: "0", inode: "7"}, "65534", true},
-		{tcpSocket{user: "0", inode: "0"}, "", false},
-		{tcpSocket{user: "65534", inode: "7"}, "", true},
-		{tcpSocket{user: "65534", inode: "7"}, "65534", false},
+		{tcpSocket{user: "0", inode: "7"}, "65534", 0},
+		{tcpSocket{user: "0", inode: "0"}, "", unidentified},
+		{tcpSocket{user: "65534", inode: "7"}, "", 65534},
+		{tcpSocket{user: "65534", inode: "7"}, "65534", unidentified},
 	} {
-		if _, isKnown := c.socket.owner(c.unmapped); isKnown != c.isKnown {
-			t.Errorf("%+v: the owner is known: %t", c, isKnown)
+		if got := c.socket.owner(c.unmapped); got != c.want {
+			t.Errorf("%+v: the owner is %d", c, got)
 		}
 	}
 }

@@ -20,6 +20,9 @@ import (
 // guardedPrefix begins the names of the transports that refuse other users of this machine.
 const guardedPrefix = "guarded-"
 
+// unidentified is the user of a local socket whose owner the system does not reveal.
+const unidentified = -1
+
 // registerGuardedTransports admits this user, root, and the owner of the connection file, who may be a hub's user.
 func registerGuardedTransports(connectionFile *os.File) error {
 	info, err := connectionFile.Stat()
@@ -83,14 +86,15 @@ func (l guardedListener) Accept() (net.Conn, error) {
 
 // refusedPeer describes the peer of a connection that must be closed, or returns "".
 func (l guardedListener) refusedPeer(conn net.Conn) string {
-	user, isKnown := peerUser(conn)
+	user, isFound := peerUser(conn)
 	address, isTCP := conn.RemoteAddr().(*net.TCPAddr)
 	isOnLoopback := isTCP && address.IP.IsLoopback()
+	isHidden := !isFound && isOnLoopback && l.seesLoopback
 	switch {
-	case isKnown && !slices.Contains(l.users, user):
-		return fmt.Sprint("user ", user)
-	case !isKnown && isOnLoopback && l.seesLoopback:
+	case isHidden || user == unidentified:
 		return "a local peer whose user cannot be identified (the transport ipc avoids this)"
+	case isFound && !slices.Contains(l.users, user):
+		return fmt.Sprint("user ", user)
 	}
 	return ""
 }
