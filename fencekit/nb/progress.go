@@ -18,12 +18,13 @@ const every = 100 * time.Millisecond
 const progressDelay = time.Second
 
 // expiringBar wraps a bar, and turns it into a note unless the next update comes within ten seconds. A page that was
-// reloaded gets no further outputs of the running cell, so the program cannot remove the bar there.
+// reloaded gets no further outputs of the running cell, so the program cannot remove the bar there. The note must also
+// be true of a cell that has ended before its work reached the total.
 const expiringBar = `<style>
 @keyframes fence-hide { to { visibility: hidden } }
 @keyframes fence-show { to { visibility: visible } }
 .fence-progress { position: relative; animation: fence-hide 0s 10s forwards }
-.fence-progress::after { content: "No more progress reaches this page. Run the cell again to see its result.";
+.fence-progress::after { content: "This bar is no longer updated. If the result is missing, run the cell again.";
 position: absolute; left: 0; visibility: hidden; animation: fence-show 0s 10s forwards }
 </style><div class="fence-progress">%s</div>`
 
