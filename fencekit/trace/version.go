@@ -1,4 +1,4 @@
 package trace
 
 // Program is the name and version of the program, as every output carries it.
-const Program = "fence 0.11.0"
+const Program = "fence 0.12.0"
