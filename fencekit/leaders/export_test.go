@@ -1,11 +1,21 @@
 package leaders
 
 import (
+	"io"
 	"strings"
 	"time"
 
 	"fence/internal/input/envelope"
 )
+
+// Starter is [Survey.Starter] for one file, in which the logs of several hosts may follow each other.
+func Starter(file io.Reader) (string, error) {
+	var s Survey
+	if err := s.Add(file); err != nil {
+		return "", err
+	}
+	return s.Starter(), nil
+}
 
 // IsHarmless reports whether the program of a change allows two leaders at once.
 func (s *Story) IsHarmless(c *Change) bool { return s.programOf(c.From).Harmless != "" }

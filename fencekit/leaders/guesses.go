@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"fence/internal/lazyregexp"
+	"fence/internal/sliceutil"
 )
 
 // A wrong guess can hide a loss or a second leader, and no list has all the ways of saying no. So a line gets a key
@@ -55,10 +56,20 @@ var (
 		`still|again|successfully|as|of|for|on|in|at|to|with|and|lock|lease|leader|leadership|election|` +
 		`master|primary|mutex|latch|key|role|state|mode|cluster|distributed|service|` +
 		`node|instance|server|host|member|pod|process|` +
-		`epoch|term|round|token|shard|partition|job|ttl|until|ms|seconds|shutting|down|shutdown|trace|debug|info)?$`)
-	beforeName = lazyregexp.New(`(?i)^(of|for|on)$`)
+		`epoch|term|round|token|shard|partition|job|ttl|until|utc|ms|seconds|` +
+		`shutting|down|shutdown|trace|debug|info)?$`)
+	preposition = lazyregexp.New(`(?i) (of|for|on)$`)
+	// beforeDomain matches the words before the name of what is led.
+	beforeDomain = lazyregexp.New(`(?i)\b(leader|leadership|master|primary) (of|for)$`)
 	// identifier matches a number, an id or a path.
 	identifier = lazyregexp.New(`\d|\pL(/|_|\.|::|@)\pL`)
+
+	// otherParty matches the words for a host that is not, or may not be, the one that logs them.
+	otherParty = lazyregexp.New(`(?i)\b(behalf|peers?|another|others?|remote|someone|nobody|none)\b` +
+		`|\b(of|for|to) (the )?((n|node|host|server|pod|instance|member|replica)[-_ ]?\d|\d+(\.\d+){3})` +
+		`|\b(granted|elected) \pL\S*\d`)
+	recipient    = lazyregexp.New(`(?i)\bto\b`)
+	ownRecipient = lazyregexp.New(`(?i)\bto (me|myself|self|this)\b`)
 
 	clauseEnd   = lazyregexp.New(`(?i)[,;:.!] | - | \(| (because|due to|after) `)
 	conditional = lazyregexp.New(`(?i)\b(if|unless|whether|otherwise)\b`)
@@ -96,7 +107,11 @@ func guessOf(p phrasing, raw string) guess {
 	text := p.sentence()
 	g := guess{role: undecided, isNews: newsWords.MatchString(text) && !firstPerson.MatchString(text)}
 	stated := statedRole(text, raw)
-	contrary := p.fieldsAgainst(stated)
+	contrary := slices.Concat(p.prefixAgainst(stated), p.fieldsAgainst(stated))
+	stray := p.strayWords()
+	if stray != nil && statedRole(p.wholeMessage(), raw) != stated {
+		contrary = append(contrary, stray...)
+	}
 	if stated != undecided && !g.isNews && contrary == nil {
 		g.role = stated
 		return g
@@ -109,6 +124,9 @@ func guessOf(p phrasing, raw string) guess {
 	if stated != undecided {
 		g.fields = contrary
 	}
+	g.fields = append(g.fields, stray...)
+	g.fields = p.fewOf(g.fields)
+
 	// The user must be able to decide leader=true and leader=false differently.
 	hasSubject := anySubject.MatchString(text)
 	for i, word := range p.words {
@@ -117,12 +135,28 @@ func guessOf(p phrasing, raw string) guess {
 			g.fields = append(g.fields, i)
 		}
 		if isOutside && !hasSubject && anySubject.MatchString(word) {
-			g.fields = append(g.fields, i)
+			g.fields = append(g.fields, p.marksOfField(i)...)
 			hasSubject = true
 		}
 	}
+	if name, i := p.compound(); name != "" && (!hasSubject || namesEvent(name)) {
+		g.fields = append(g.fields, i)
+	}
 	return g
 }
+
+// fewOf returns as many of some words as a pattern has room for. Those for trouble come first.
+func (p phrasing) fewOf(indexes []int) []int {
+	const most = 10
+	slices.Sort(indexes)
+	indexes = slices.Compact(indexes)
+	troubles := sliceutil.Where(indexes, p.beginsTrouble)
+	others := slices.DeleteFunc(indexes, p.beginsTrouble)
+	return slices.Concat(troubles, others)[:min(len(troubles)+len(others), most)]
+}
+
+// isBadNews reports whether the lines of a key may come with an error or a reason.
+func isBadNews(r role) bool { return r == loses || r == demoted || r == follows || r == fails }
 
 // statedRole returns the key that a sentence states beyond doubt, or undecided.
 func statedRole(sentence, raw string) role {
@@ -153,54 +187,97 @@ func roleOfClause(text, raw string) role {
 		return undecided
 	}
 	for _, x := range keyPhrases {
-		if x.words.MatchString(text) && isNeutral(x.words.ReplaceAllString(text, " "), raw) {
+		if x.words.MatchString(text) && x.isAllOf(text, raw) {
 			return x.role
 		}
 	}
 	return undecided
 }
 
-// isNeutral reports whether a text has only fillers and names. A name has digits or looks like a path, is in quotes in
-// the raw line, or follows a preposition.
-func isNeutral(text, raw string) bool {
-	if negation.MatchString(asWords(text)) {
+// isAllOf reports whether a text has only fillers and names besides the phrase, and is about the host that logs it.
+func (x phrase) isAllOf(text, raw string) bool {
+	rest := x.words.ReplaceAllString(text, " ")
+	if negation.MatchString(asWords(rest)) {
 		return false
 	}
-	previous := ""
-	for word := range strings.FieldsSeq(text) {
-		word = strings.Trim(word, ".,:;!()[]-")
-		isQuoted := strings.Contains(raw, `"`+word+`"`) || strings.Contains(raw, "'"+word+"'")
-		isName := identifier.MatchString(word) || isQuoted || beforeName.MatchString(previous)
-		if !isName && !filler.MatchString(word) {
+	claimsLease := x.role == acquires || x.role == leads || x.role == releases
+	isForOther := claimsLease && otherParty.MatchString(text)
+	isHandedOn := x.role == acquires && recipient.MatchString(ownRecipient.ReplaceAllString(rest, ""))
+	if isForOther || isHandedOn {
+		return false
+	}
+
+	// The phrase is blanked and not cut out, so that each word keeps its place in the text.
+	blanked := x.words.ReplaceAllStringFunc(text, func(words string) string { return strings.Repeat(" ", len(words)) })
+	offset := 0
+	for word := range strings.FieldsSeq(blanked) {
+		start := offset + strings.Index(blanked[offset:], word)
+		offset = start + len(word)
+		word = strings.Trim(word, punctuation)
+		before := strings.TrimSpace(text[max(0, start-len(" leadership for ")):start])
+		if !filler.MatchString(word) && !isName(word, before, raw, claimsLease) {
 			return false
 		}
-		previous = word
 	}
 	return true
 }
 
-// fieldsAgainst returns the indexes of the fields that may contradict what the sentence states.
+// isName reports whether a word has digits, looks like a path, is in quotes in the raw line, or stands where only a
+// name can. After a preposition, a line that claims the lease or gives it up may have a reason too: "on expiry".
+func isName(word, before, raw string, claimsLease bool) bool {
+	isQuoted := strings.Contains(raw, `"`+word+`"`) || strings.Contains(raw, "'"+word+"'")
+	followsPreposition := preposition.MatchString(" " + before)
+	mayBeReason := claimsLease && (followsPreposition || !isQuoted) && trouble.MatchString(asWords(word))
+	switch {
+	case mayBeReason:
+		return false
+	case isQuoted || identifier.MatchString(word):
+		return true
+	case claimsLease:
+		return beforeDomain.MatchString(before)
+	}
+	return followsPreposition && !otherParty.MatchString(word)
+}
+
+// fieldsAgainst returns the indexes of the words of fields that may contradict what the sentence states.
 func (p phrasing) fieldsAgainst(stated role) (indexes []int) {
-	isBadNews := stated == loses || stated == demoted || stated == follows || stated == fails
 	for i, word := range p.words {
-		if i >= p.start && i < p.end || !isField(word) {
+		if p.isInSentence(i) || !isField(word) {
 			continue
 		}
-		key, value, _ := strings.Cut(word, "=")
-		isAboutLease := strongSubject.MatchString(key)
-		var contradicts bool
-		if isBadNews { // an error or a reason is to be expected
-			contradicts = switchField.MatchString(word) && falseField.MatchString(word) != isAboutLease &&
-				(isAboutLease || outcomeField.MatchString(word))
-		} else {
-			hasError := errorField.MatchString(word) && !emptyField.MatchString(word)
-			hasBadOutcome := outcomeField.MatchString(word) && !goodOutcome.MatchString(word)
-			isFalse := falseField.MatchString(word) && !errorField.MatchString(word)
-			contradicts = hasError || hasBadOutcome || isFalse || negation.MatchString(asWords(value))
-		}
-		if contradicts {
-			indexes = append(indexes, i)
+		field, _ := p.fieldAt(i)
+		if contradicts(field, stated) {
+			indexes = append(indexes, p.marksOfField(i)...)
 		}
 	}
 	return indexes
+}
+
+// contradicts reports whether a field with its whole value may contradict a key.
+func contradicts(field string, stated role) bool {
+	key, value, _ := strings.Cut(field, "=")
+	if originKey.MatchString(key) {
+		return false
+	}
+	isSwitch := switchField.MatchString(field)
+	isFalse := falseField.MatchString(field)
+	if isBadNews(stated) { // an error or a reason is to be expected
+		isAboutLease := strongSubject.MatchString(key)
+		return isSwitch && isFalse != isAboutLease && (isAboutLease || outcomeField.MatchString(field))
+	}
+
+	if errorField.MatchString(field) {
+		return !emptyField.MatchString(field)
+	}
+	hasBadOutcome := outcomeField.MatchString(field) && !goodOutcome.MatchString(field)
+	confirmsTrouble := isSwitch && reportsTrouble(asWords(key))
+	hasBadValue := negation.MatchString(asWords(value)) || spoilsNews(value)
+	return hasBadOutcome || isFalse || confirmsTrouble || hasBadValue
+}
+
+// spoilsNews reports whether a value has trouble or a hedge in it. A path such as /jobs/error-reports is only a name.
+func spoilsNews(value string) bool {
+	isPath := strings.Contains(value, "/") && !strings.Contains(value, " ")
+	words := asWords(value)
+	return !isPath && (trouble.MatchString(words) || hedge.MatchString(words))
 }

@@ -15,6 +15,8 @@ import (
 type message struct {
 	text   string // of JSON, its message and then KEY=VALUE for the other fields
 	isJSON bool
+	// fieldsAt is where the other fields of JSON begin in the text.
+	fieldsAt int
 	// These are the fields of a JSON line.
 	time, actor, host, cluster string
 }
@@ -26,7 +28,7 @@ func messageOf(reader *envelope.Reader, l envelope.Line) message {
 		return message{text: l.Text}
 	}
 	return message{text: r.Message + r.Fields, isJSON: true, time: r.Time, actor: r.Actor, host: r.Host,
-		cluster: r.Cluster}
+		cluster: r.Cluster, fieldsAt: len(r.Message)}
 }
 
 // ownTime returns the time that the program has written, and its position in the text.

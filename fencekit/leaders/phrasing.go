@@ -18,7 +18,9 @@ const (
 )
 
 var subjectStems = []string{"lock", "lea", "elect", "master", "primary", "mutex", "follower", "standby", "quorum",
-	" down", "backup state", "renew", "abdicat", "demot", "deposed", "resign", "relinquish", "session "}
+	" down", "backup state", "renew", "abdicat", "demot", "deposed", "resign", "relinquish", "session ",
+	"_down", "stepdown", "stepsdown", "steppeddown", "steppingdown", "backup_state", "backupstate",
+	"session_exp", "session_has", "sessionexp", "sessionhas"}
 
 var (
 	strongSubject = lazyregexp.New(`(?i)\b(` + strongSubjects + `)\b`)
@@ -38,13 +40,12 @@ var (
 // A phrasing is a line, divided into its sentence and the rest.
 type phrasing struct {
 	words      []string // of the plain line; the msg= before a sentence is a word of its own
+	inValue    []bool   // for each word, whether it continues the value of a field
 	start, end int      // of the sentence
+	prefixEnd  int      // the first word after the time, the level, the thread and the logger
 }
 
 func isField(word string) bool { return strings.Contains(word, "=") }
-
-// asWords separates the words of names such as lease_lost.
-func asWords(text string) string { return strings.ReplaceAll(text, "_", " ") }
 
 // wordsOf returns the words of a line, and the index of the first one after msg=, or 0.
 func wordsOf(m message) (words []string, start int) {
@@ -61,9 +62,17 @@ func wordsOf(m message) (words []string, start int) {
 func phrasingOf(m message) (phrasing, bool) {
 	var p phrasing
 	p.words, p.start = wordsOf(m)
+	p.inValue = valueWords(m)
+	if len(p.inValue) < len(p.words) { // msg= has become a word of its own
+		p.inValue = slices.Insert(p.inValue, p.start, false)
+	}
 	p.end = p.nextField(p.start)
-	if p.start == 0 && !m.isJSON {
+	p.prefixEnd = p.start
+	hasPrefix := p.start == 0 && !m.isJSON
+	if hasPrefix {
 		p.findSentence()
+	} else if stray := p.strayWords(); p.start == p.end && stray != nil { // the message begins with a field
+		p.start, p.end = stray[0], p.nextField(stray[0])
 	}
 	// A field such as event=lease_lost serves as the sentence of a line that has none about the lease.
 	event := slices.IndexFunc(p.words, func(word string) bool {
@@ -72,7 +81,16 @@ func phrasingOf(m message) (phrasing, bool) {
 	if event >= 0 && (p.end-p.start < 2 || !anySubject.MatchString(p.sentence())) {
 		p.start, p.end = event, event+1
 	}
-	return p, event >= 0 || anySubject.MatchString(plain(m.text))
+	if hasPrefix {
+		p.prefixEnd = p.findPrefix()
+	}
+	p.prefixEnd = min(p.prefixEnd, p.start)
+
+	if event >= 0 || anySubject.MatchString(plain(m.text)) {
+		return p, true
+	}
+	name, _ := p.compound()
+	return p, name != ""
 }
 
 // nextField returns the index of the first field from some word on, or the number of words.
@@ -90,6 +108,9 @@ func (p *phrasing) findSentence() {
 		isInError := from > 0 && errorField.MatchString(p.words[from-1])
 		if isInError {
 			break
+		}
+		for from < len(p.words) && p.inValue[from] {
+			from++
 		}
 		if spokenSubject.MatchString(strings.Join(p.words[from:p.nextField(from)], " ")) {
 			p.start, p.end = from, p.nextField(from)
@@ -117,7 +138,7 @@ func (p phrasing) sentence() string {
 	return text
 }
 
-// subject returns the line's first strong subject, or else its first weak one.
+// subject returns a pattern for the line's first strong subject, or else for its compound or its first weak subject.
 func (p phrasing) subject() (word string, isStrong bool) {
 	text := strings.ToLower(strings.Join(p.words, " "))
 	if word := strongSubject.FindString(text); word != "" {
@@ -125,6 +146,9 @@ func (p phrasing) subject() (word string, isStrong bool) {
 	}
 	if strongSubject.MatchString(p.sentence()) { // a pattern matches no part of event=lease_lost
 		return "event=", true
+	}
+	if name, _ := p.compound(); name != "" { // a name such as lock_file alone does not show that there is a lease
+		return "*" + name + "*", namesEvent(name) && strongSubject.MatchString(asWords(name))
 	}
 	return anySubject.FindString(text), false
 }
@@ -152,7 +176,7 @@ func (p phrasing) pattern(extra []int) string {
 			hasGap = true
 			continue
 		}
-		word = fixedPart(word)
+		word = patternOfWord(word)
 		switch {
 		case word == "":
 			hasGap = true
@@ -169,6 +193,16 @@ func (p phrasing) pattern(extra []int) string {
 		hasGap = false
 	}
 	return pattern
+}
+
+// patternOfWord is like [fixedPart], but keeps a compound, such as an exception at the end of a long package name.
+func patternOfWord(word string) string {
+	fixed := fixedPart(word)
+	name := compoundIn(word)
+	if namesEvent(name) && !strings.Contains(fixed, name) {
+		return "*" + name + "*"
+	}
+	return fixed
 }
 
 // fixedPart returns a word if other lines of its kind are likely to have it too, and otherwise "".

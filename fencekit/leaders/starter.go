@@ -9,13 +9,15 @@ import (
 	"strings"
 
 	"fence/internal/input/envelope"
+	"fence/internal/sliceutil"
 	"fence/internal/textutil"
 )
 
 const (
-	mostShapes = 10_000 // that are counted, and again of their variants
-	mostShown  = 60     // shapes in a starter file
-	mostStored = 20_000 // lines of all shapes
+	mostShapes    = 10_000 // that are counted, and again of their variants
+	mostShown     = 60     // shapes in a starter file
+	mostCompounds = 40     // compounds that a starter file lists beside its shapes
+	mostStored    = 20_000 // lines of all shapes
 )
 
 // A shape stands for the lines that have one pattern.
@@ -51,15 +53,6 @@ type Survey struct {
 	subjects  map[string]bool // of the lines that no listed pattern may match
 	stored    int
 	hasStrong bool // some line has a strong subject
-}
-
-// Starter is [Survey.Starter] for one file, in which the logs of several hosts may follow each other.
-func Starter(file io.Reader) (string, error) {
-	var s Survey
-	if err := s.Add(file); err != nil {
-		return "", err
-	}
-	return s.Starter(), nil
 }
 
 // Add reads a log.
@@ -107,7 +100,8 @@ func (s *Survey) Starter() string {
 }
 
 // commonSubjects are those with which a line that was not seen is likely to report a loss.
-var commonSubjects = []string{"lock", "lease", "leader", "leadership", "leading", "renew", "renewal", "step* down"}
+var commonSubjects = []string{"lock", "lease", "leader", "leadership", "leading", "renew", "renewal", "step* down",
+	"lease*", "lock_*", "leader_*", "*leadership*"}
 
 // add counts a line.
 func (s *Survey) add(l envelope.Line, m message) {
@@ -290,7 +284,7 @@ func (s *Survey) write(shapes []*shape) string {
 	for _, x := range shapes {
 		rows[x.role] += fmt.Sprintf("  - '%s' # %s%s\n", x.text, textutil.Count(x.count, "line"), x.note)
 	}
-	for _, subject := range slices.Sorted(maps.Keys(s.subjects)) {
+	for _, subject := range s.listedSubjects() {
 		rows[undecided] += fmt.Sprintf("  - '%s' # any other line with this word\n", subject)
 	}
 	var b strings.Builder
@@ -307,6 +301,24 @@ func (s *Survey) write(shapes []*shape) string {
 #   holder silent: event loop blocked for {took}
 `)
 	return b.String()
+}
+
+// listedSubjects returns the subjects for the file. A log may have more compounds than a file may have patterns, so
+// the subject within each then stands for it.
+func (s *Survey) listedSubjects() []string {
+	subjects := slices.Sorted(maps.Keys(s.subjects))
+	isCompound := func(subject string) bool { return strings.HasPrefix(subject, "*") }
+	if sliceutil.Count(subjects, isCompound) > mostCompounds {
+		for i, subject := range subjects {
+			if isCompound(subject) {
+				word := anySubject.FindString(asWords(subject))
+				subjects[i] = "*" + strings.ReplaceAll(word, " ", "*") + "*"
+			}
+		}
+	}
+	subjects = sliceutil.Map(subjects, strings.ToLower)
+	slices.Sort(subjects)
+	return slices.Compact(subjects)
 }
 
 // hasOnlyOther reports whether all patterns are under other, as in the starter file for the log of a follower.

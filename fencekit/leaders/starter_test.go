@@ -168,6 +168,139 @@ func TestALineThatSaysNoIsLeftUndecided(t *testing.T) {
 	}
 }
 
+// checkBeside checks the keys of a good line and of a doubtful one in the starter file for both.
+func checkBeside(t *testing.T, good, key, doubtful string) {
+	t.Helper()
+	r := withStarter(t, files{"a": good + doubtful})
+	if got := r.Shows(doubtful); got != "undecided" {
+		t.Errorf("%s is under %q", doubtful, got)
+	}
+	if got := r.Shows(good); got != key {
+		t.Errorf("beside %s, %s is under %q, want %s", doubtful, good, got, key)
+	}
+}
+
+func TestDoubtfulWordsAreToldFromTheGoodLine(t *testing.T) {
+	for _, c := range []struct {
+		good, key string
+		doubtful  []string
+	}{
+		{"node=a still holds the lease", "leads", []string{
+			"could not confirm node=a still holds the lease", "checking that node=a still holds the lease",
+			"node=a still holds the lease ttl=0 or so it thinks"}},
+		{"releasing lock key=jobs", "releases", []string{
+			"releasing lock key=jobs failed: connection refused", "releasing lock key=jobs went wrong",
+			"releasing lock key=jobs took=5s was put off"}},
+		{"renewed lease", "leads", []string{
+			`renewed lease detail="request failed"`, `renewed lease detail='the request timed out'`,
+			`renewed lease note="the answer from the store came too late"`, "renewed lease expired=true",
+			`renewed lease err="none of the servers answered"`, `renewed lease status="ok for some"`,
+			"renewed lease lease_expired", "gave up - renewed lease", "[dry-run] renewed lease",
+			"renewed lease of n2", "renewed lease for peer", `sync text="we renewed lease"`}},
+		{"lost the lease", "loses", []string{"unsure that node=a lost the lease", "lost the lease of another"}},
+		{"released lock", "releases", []string{
+			"released lock on error", "released lock on 'error'", "released lock for inactivity",
+			"released lock on lease_expiry", "onLeadershipLost - released lock"}},
+		{"releasing lease", "releases", []string{"releasing lease on expiry"}},
+		{"acquired lock", "acquires", []string{
+			"acquired lock on behalf of n2", "acquired lock for n2", "acquired lock for node 2",
+			"acquired lock for somebody", "elected n2 as leader"}},
+		{"lock granted", "acquires", []string{
+			"lock granted to n2", "lock granted to 'b'", "lock granted to the leader", "lock granted to 10.0.0.2"}},
+		{"event=lease_acquired", "acquires", []string{"waiting for event=lease_acquired"}},
+		{"acquired the leader lease", "acquires", []string{
+			"lease_lost", "lease_expired", "onLeadershipLost", "LeaseExpiredException", "LEASE_LOST", "HALeaseLost",
+			"lease_lost_42", "node=a lease_lost", "lease_lost - exiting", "steppedDown", "session_expired",
+			"com.example.coordination.store.LeaseExpiredException: 17", "exiting reason=lease_expired",
+			"heartbeat lease_held=false", "the worker has to stop all of its jobs at once for lockLost"}},
+	} {
+		good := inFormats(c.good)
+		for _, message := range c.doubtful {
+			for i, line := range inFormats(message) {
+				checkBeside(t, good[i], c.key, line)
+			}
+		}
+	}
+	for i, line := range inFormats("renewed lease", "detail", "request failed") {
+		checkBeside(t, inFormats("renewed lease", "detail", "request sent")[i], "leads", line)
+	}
+}
+
+func TestDoubtfulWordsRightAfterTheLevel(t *testing.T) {
+	const at = "2026-03-02 10:00:30,000 "
+	for _, c := range [][3]string{
+		{"INFO node=a still holds the lease", "leads", "WARN could not confirm node=a still holds the lease"},
+		{"INFO releasing lock key=jobs", "releases", "ERROR releasing lock key=jobs failed: connection refused"},
+		{"INFO releasing lock key=jobs", "releases", "ERROR releasing lock key=jobs"},
+		{"INFO acquired the leader lease", "acquires", "ERROR lease_lost"},
+		{"INFO LeaderElector - became leader", "acquires", "WARN LeaderElector - onLeadershipLost"},
+	} {
+		checkBeside(t, at+c[0]+"\n", c[1], at+c[2]+"\n")
+	}
+}
+
+func TestHarmlessSurroundingsKeepALinesKey(t *testing.T) {
+	const at = "2026-03-02 10:00:30,000 "
+	for message, key := range map[string]string{
+		"INFO [main] c.s.LeaderElector - renewed lease":                "leads",
+		"ERROR [retry-pool-1] c.s.ErrorHandler - renewed lease":        "leads",
+		"INFO shop trace=ab [main] Elector - renewed lease":            "leads",
+		"INFO LeaderElector node=a renewed lease":                      "leads",
+		"web shop[12]: node=a renewed lease":                           "leads",
+		`INFO job="nightly billing run" renewed lease`:                 "leads",
+		`INFO renewed lease job="nightly billing run" lease_id=7`:      "leads",
+		`INFO renewed lease detail="expires in 15 s" key=/errors/a`:    "leads",
+		`level=error thread="error reporter" msg="renewed lease"`:      "leads",
+		"INFO renewed lease until=2026-03-02 10:00:45 +0000 UTC":       "leads",
+		"INFO lease extended to 10:00:45":                              "leads",
+		"INFO acquired lock key=jobs in 5 ms":                          "acquires",
+		"INFO elector event=lease_acquired":                            "acquires",
+		"INFO became leader of billing":                                "acquires",
+		"INFO acquired lock on 'orders' for 30s":                       "acquires",
+		"INFO lock granted to this node":                               "acquires",
+		"INFO released lock on shutdown":                               "releases",
+		"ERROR lost the lease key=jobs: connection refused":            "loses",
+		`ERROR lost leadership to n2 detail="request failed"`:          "loses",
+		"ERROR lost the lease for billing cause=LeaseExpiredException": "loses",
+	} {
+		line := at + message + "\n"
+		r := withStarter(t, files{"a": line})
+		if got := r.Shows(line); got != key {
+			t.Errorf("%q is under %q, want %s", message, got, key)
+		}
+	}
+}
+
+func TestNamesThatAreNotAboutTheLeaseGetNoPattern(t *testing.T) {
+	good := logOf("0 LeaderElector - became leader")
+	for _, message := range []string{
+		"blocked", "release notes", "clock", "thread_blocked", "ReleaseNotes", "onClockSkew", "duplicate primary_key",
+		"LeaderElector", "LeaderElector - started", "LeaderElector tick=5", "[lease_pool] RedisLock - connected",
+		"started logger=RedisLock lock_timeout=5s",
+	} {
+		line := logOf("1 " + message)
+		r := withStarter(t, files{"a": good + line})
+		if r.Shows(line) != "" || r.Shows(good) != "acquires" {
+			t.Errorf("%q is under %q, and the acquisition under %q", message, r.Shows(line), r.Shows(good))
+		}
+	}
+}
+
+func TestAStarterCoversMoreNamesThanItCanList(t *testing.T) {
+	for _, count := range []int{80, 26 * 26} {
+		log := logOf("0 became leader")
+		for i := range count {
+			log += logOf(fmt.Sprintf("1 onLeaseLostX%c%c", 'a'+i/26, 'a'+i%26))
+		}
+		r := withStarter(t, files{"a": log})
+		for line := range strings.Lines(log) {
+			if r.Shows(line) == "" {
+				t.Fatalf("of %d names, no pattern matches %s", count, line)
+			}
+		}
+	}
+}
+
 func TestAStarterKeepsNegationsAndFieldsThatDecide(t *testing.T) {
 	log := logOf("0 became leader", "5 renewed lease", "10 renewed lease err=timeout", "11 state changed leader=true",
 		"12 state changed leader=false", "13 after all its attempts the elector could not renew the lease lease=jobs",
