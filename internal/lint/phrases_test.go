@@ -16,7 +16,7 @@ var mayReadPhrases = []string{
 	// The logs, files and errors of other programs.
 	"cmd/fence-kernel/", "cmd/fence/internal/lab/", "fencekit/internal/applog/", "fencekit/clocksync/ntplog/",
 	"fencekit/export/shiviz_read.go", "fencekit/recordings/", "internal/input/", "scripts/",
-	"fencekit/leaders/guesses.go",
+	"fencekit/leaders/guesses.go", "fencekit/leaders/surroundings.go",
 	"internal/servers/", // in the module live
 	// The keys, steps, answers and cells that users write.
 	"fencekit/election/teaching.go", "fencekit/leaders/programs.go", "fencekit/lesson/expect.go",
