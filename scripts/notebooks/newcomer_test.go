@@ -149,6 +149,10 @@ func TestBrowserFirstTwoCells(t *testing.T) {
 	if !ask[bool](p, completed) { // Tab itself accepts the only item if a late reply has opened the list
 		p.press(kb.Enter)
 	}
+	p.until(`editor(0).innerText.includes("margin=")`)
+	if !ask[bool](p, completed) { // Tab did so just before Enter, which has begun a new line
+		p.press(kb.Backspace)
+	}
 	p.until(completed)
 	p.press(kb.Tab, shift)
 	p.until(`shown(".jp-Tooltip", "Sweep runs the lease model")`)
