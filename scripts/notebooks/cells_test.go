@@ -164,7 +164,7 @@ func TestBareCellsKeepVariables(t *testing.T) {
 		{code: "fmt.Println(a, b, p+q, n, sum, xs, sb.String(), m, get(), counter(), squares, getG())",
 			shows: "x 20 3 2 6 [1 2 3] text map[a:1] 3 2 [0 1 4] 71\n", not: "step"},
 		{code: "%%\nfmt.Println(n, now > 0)", shows: "2 true"},
-		{code: "var n = 9\n%rm a\n%%\nnow := 5\nfmt.Println(n, b, now)", shows: "9 20 5", not: "not found"},
+		{code: "%rm a\nvar n = 9\n%%\nnow := 5\nfmt.Println(n, b, now)", shows: "9 20 5", not: "not found"},
 		{code: "func f() int { return sum }\nf()", shows: "6"},
 		{code: "func pick(i int) int {\n\treturn []int{1}[i]\n}\nz := 1\nw := pick(z)", fails: true,
 			shows: "line 2: return []int{1}[i]\n  line 5: w := pick(z)"},
