@@ -59,10 +59,10 @@ const flawsOfRaces = `(everyMargin => data.races.flatMap((race, i) => {
 	chosen.race = i;
 	choose();
 	const changes = [...the("race").querySelectorAll("[data-low]")].map(e => Number(e.dataset.low));
-	return [...new Set([OFF, 10, ...(everyMargin ? changes : [])])].flatMap(margin => [false, true].flatMap(fence => {
-		Object.assign(chosen, {margin, fence});
+	return [...new Set([OFF, 10, ...(everyMargin ? changes : [])])].flatMap(margin => [false, true].flatMap(fenced => {
+		Object.assign(chosen, {margin, fence: fenced});
 		choose();
-		return ` + flawsOfSteps + `().map(flaw => [race.id, margin, fence, flaw].join(" "));
+		return ` + flawsOfSteps + `().map(flaw => [race.id, margin, fenced, flaw].join(" "));
 	}));
 }))`
 
