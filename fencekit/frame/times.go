@@ -3,6 +3,7 @@ package frame
 import (
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
@@ -17,6 +18,24 @@ import (
 func (c Column) Times() ([]time.Time, error) {
 	line, err := c.timeline()
 	return line.times(), err
+}
+
+// UnixSeconds is like [Column.Times], but returns Unix times in seconds, and NaN for a missing cell.
+func (c Column) UnixSeconds() ([]float64, error) {
+	line, err := c.timeline()
+	if err != nil {
+		return nil, err
+	}
+	seconds := make([]float64, len(line.at))
+	hasGaps := c.HasMissing()
+	for row, i := range line.at {
+		at := &line.Times[i]
+		seconds[row] = float64(at.Unix()) + float64(at.Nanosecond())/1e9
+		if hasGaps && c.Missing(row) {
+			seconds[row] = math.NaN()
+		}
+	}
+	return seconds, nil
 }
 
 // A timeline holds the times of a column.

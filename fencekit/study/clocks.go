@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"time"
 
 	"fence/fencekit/frame"
 	"fence/internal/colname"
@@ -53,8 +52,8 @@ func (g Groups) possibleClocks() []frame.Column {
 func (g Groups) clocks(candidates []frame.Column, groups [][]int) (clocks []clockColumn) {
 	for _, c := range candidates {
 		if named(c) {
-			if stamps, err := c.Times(); err == nil {
-				clocks = append(clocks, clockColumn{c, secondsOf(c, stamps)})
+			if seconds, err := c.UnixSeconds(); err == nil {
+				clocks = append(clocks, clockColumn{c, seconds})
 			}
 			continue
 		}
@@ -70,19 +69,6 @@ func (g Groups) clocks(candidates []frame.Column, groups [][]int) (clocks []cloc
 		return cmp.Compare(g.t.combinations(b.column.Name), g.t.combinations(a.column.Name))
 	})
 	return clocks
-}
-
-// secondsOf returns the timestamps of a column as Unix times.
-func secondsOf(c frame.Column, stamps []time.Time) []float64 {
-	seconds := make([]float64, len(stamps))
-	hasGaps := c.HasMissing()
-	for row, at := range stamps {
-		seconds[row] = float64(at.Unix()) + float64(at.Nanosecond())/1e9
-		if hasGaps && c.Missing(row) {
-			seconds[row] = math.NaN()
-		}
-	}
-	return seconds
 }
 
 // mostly is the share of steps that must fit a pattern. It allows for gaps, and for a clock that starts again.
