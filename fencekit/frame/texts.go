@@ -138,7 +138,9 @@ func (t texts) stack(all []Column) any {
 		words, cells = append(words, parts[i].words...), cells+len(part.at)
 		starts[i+1] = len(words)
 	}
-	merged := internCells(len(words), func(k int) string { return words[k] }, cells < 2*len(words))
+	// Words that repeat are labels, which a join or a grouping will compare. Others are not worth merging.
+	nearlyAllDiffer := cells-len(words) < cells/10
+	merged := internCells(len(words), func(k int) string { return words[k] }, nearlyAllDiffer)
 	at := make([]int32, 0, cells)
 	for i, part := range parts {
 		numbers := merged.at[starts[i]:starts[i+1]]
