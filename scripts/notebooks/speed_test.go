@@ -21,10 +21,10 @@ type speedCase struct {
 }
 
 const (
-	speedSetup = "x, n := 1, 200\nt := study.Sweep(`margin=0s..2s/250ms`, `trials=20000`, `postures=check`)\n" +
-		"A, C := make([]float64, n*n), make([]float64, n*n)\n" +
-		"!mkdir lib && cd lib && go mod init lib 2>/dev/null && echo 'package lib' > lib.go\n" +
-		"!*go work use $GONB_DIR/lib"
+	speedSetup = "!mkdir lib && cd lib && go mod init lib 2>/dev/null && echo 'package lib' > lib.go\n" +
+		"!*go work use $GONB_DIR/lib\n" +
+		"x, n := 1, 200\nt := study.Sweep(`margin=0s..2s/250ms`, `trials=20000`, `postures=check`)\n" +
+		"A, C := make([]float64, n*n), make([]float64, n*n)"
 	// pythonSetup needs the folder of the peers.
 	pythonSetup = `import sys, numpy, pandas, matplotlib.pyplot as plt
 %%config InlineBackend.figure_format = 'retina'
