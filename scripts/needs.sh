@@ -8,7 +8,7 @@
 #         redis-py (with its types), etcdctl, poppler (pdffonts, pdftotext and pdftoppm),
 #         jupyter-clients (jupyter console, papermill, jupyter_kernel_test and OpenSSH), qemu (for arm64 programs),
 #         voila (with jupyterlab_widgets and ipywidgets),
-#         peers (the latest pandas, polars, matplotlib and SimPy, for scripts/race.sh)
+#         peers (the latest pandas, polars, matplotlib, SimPy and ipykernel, for the comparisons of speed)
 set -euo pipefail
 own=$(cd "${BASH_SOURCE[0]%/*}/.." && pwd)/out/_jupyterlab # Debian 12 has no JupyterLab, so the tests get their own
 clients=${own%/*}/_clients                                # nor papermill
@@ -27,7 +27,7 @@ has() {
     jupyterlab) command -v jupyter-lab >/dev/null || [[ -x $own/bin/jupyter-lab ]] ;;
     jupyter-clients) [[ -x $clients/bin/papermill && -x $clients/bin/sshd ]] ;;
     voila) [[ -x $voila/bin/voila ]] ;;
-    peers) "$peers/bin/python" -c 'import matplotlib, pandas, polars, simpy' 2>/dev/null ;;
+    peers) "$peers/bin/python" -c 'import ipykernel, matplotlib, pandas, polars, simpy' 2>/dev/null ;;
     postgres) compgen -G '/usr/lib/postgresql/*/bin/postgres' >/dev/null || command -v postgres >/dev/null ;;
     node) node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' 2>/dev/null ;;
     poppler) command -v pdffonts >/dev/null ;;
@@ -96,5 +96,5 @@ from_conda() {
 from_conda jupyterlab "$own" 'jupyterlab=4'
 from_conda jupyter-clients "$clients" jupyter_console papermill jupyter_kernel_test pexpect openssh
 from_conda voila "$voila" 'voila=0.5' jupyterlab_widgets 'ipywidgets=8'
-from_conda peers "$peers" 'pandas>=3' polars 'matplotlib-base>=3.11' 'simpy>=4'
+from_conda peers "$peers" 'pandas>=3' polars 'matplotlib-base>=3.11' 'simpy>=4' 'ipykernel>=7'
 exec "$BASH" "$0" "$@"

@@ -13,6 +13,9 @@ import (
 	"time"
 )
 
+// peerKernels is the Jupyter folder of the latest Python tools, which scripts/needs.sh installs.
+const peerKernels = checkout + "/out/_peers/share/jupyter"
+
 // speedCase is a cell whose speed is measured. In its code, # stands for the number of the round.
 type speedCase struct {
 	name, cell string
@@ -102,7 +105,13 @@ func BenchmarkCells(b *testing.B) {
 		b.Fatal(err)
 	}
 	b.Setenv("PYTHONDONTWRITEBYTECODE", "1")
-	ours, base, python := startSession(b), startKernel(b, baseline, "fence"), startKernel(b, baseline, "python3")
+	// Without this check, Jupyter would silently start the system's ipykernel, which may be years old.
+	if _, err := os.Stat(peerKernels + "/kernels/python3"); err != nil {
+		b.Fatalf("%v; run make install-tools TOOLS=peers", err)
+	}
+	ours := startSession(b)
+	base := startKernel(b, baseline, "fence")
+	python := startKernel(b, peerKernels, "python3")
 	ours.run(cellCase{code: speedSetup})
 	base.run(cellCase{code: runnerOff}, cellCase{code: speedSetup})
 	python.run(cellCase{code: fmt.Sprintf(pythonSetup, peers)})
