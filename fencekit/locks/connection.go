@@ -16,6 +16,13 @@ import (
 
 func (o *options) hasConnection() bool { return o.behavior != &noBehavior }
 
+// mayDisconnect reports whether [world.disconnections] may have a period for a client, whatever the seed.
+func (o *options) mayDisconnect() bool {
+	isCutOff := o.outages > 0 && o.outageKind == "lose" && o.outage.Max() > 0
+	losesServer := o.servers == 1 && o.failovers > 0 && o.failoverTakes > 0
+	return o.hasConnection() && (isCutOff || losesServer)
+}
+
 // disconnections returns the periods in which each client's requests fail at once, on its monotonic clock.
 func (w *world) disconnections(outages []outage) [][]trace.Span {
 	byClient := make([][]trace.Span, w.clients)
