@@ -105,6 +105,9 @@ func TestEqualForAllAndForEach(t *testing.T) {
 				other = other.with(k.name, "").with(protocol.Name(i)+"."+k.name, q[k.name])
 			}
 		}
+		if !q.isValid() && !other.isValid() { // a system may refuse the new lease, but then in both forms
+			return nil
+		}
 		return comparison{exact: true}.of(q, other)
 	}).check(t, turns, crashes)
 }
@@ -119,6 +122,9 @@ func TestScaling(t *testing.T) {
 			}
 		}
 		other := q.resolved()
+		for _, padding := range []string{"warm-up", "cool-down"} { // an explicit 0s would turn off the automatic one
+			other = other.with(padding, q[padding])
+		}
 		for name, value := range other {
 			other[name] = scaled(value, factor)
 		}
