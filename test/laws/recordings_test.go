@@ -100,6 +100,10 @@ func (k recordedSweep) sweep(i int, recording string) frame.Frame {
 	return k.run([]string{recording}, 1+i, 1, slices.Concat(k.rates, k.differences)).Frame()
 }
 
+// wideByDesign is the rate whose upper limit allows for three unseen overlaps. In short runs they make up most of its
+// interval however long the recording is, so its width says nothing about the error of a recording.
+const wideByDesign = "overlap_s_per_hour"
+
 // A recordedScore counts the intervals that hold the truth.
 type recordedScore struct {
 	held, all [2]float64 // of rates and of differences
@@ -113,8 +117,8 @@ func (s *recordedScore) add(k recordedSweep, truth map[string]float64, tables []
 		var estimates, widths []float64
 		for _, f := range tables {
 			v := f.Limits(name, 1)
-			if math.IsNaN(v.High) && v.Estimate == 0 { // locks gives unseen writes no upper limit
-				v.Low, v.High = 0, math.Inf(1)
+			if math.IsNaN(v.High) && v.Estimate == 0 { // locks gives no limits to writes and times that no run had
+				v.Low, v.High = math.Inf(-1), math.Inf(1)
 			}
 			s.all[kind]++
 			if v.Low <= truth[name] && truth[name] <= v.High {
@@ -123,9 +127,10 @@ func (s *recordedScore) add(k recordedSweep, truth map[string]float64, tables []
 			if math.IsNaN(v.Estimate) { // rare sampling had hardly a hit
 				v.Estimate = 0
 			}
-			estimates, widths = append(estimates, v.Estimate), append(widths, v.High-v.Low)
+			estimates = append(estimates, v.Estimate)
+			widths = append(widths, v.High-v.Low)
 		}
-		if kind == 0 {
+		if kind == 0 && name != wideByDesign {
 			// The ideal interval has 1.96 standard deviations of the estimates on each side.
 			s.widths = append(s.widths, median(widths)/(2*1.96*stat.StdDev(estimates, nil)))
 		}
