@@ -15,7 +15,7 @@ const earliestAnswer = 250 * time.Millisecond
 // waits for the answer, and gives no sign when it has. It drops an answer that arrives in between, as that of a program
 // can, and the cell then waits for ever.
 //
-// Its methods are for [connection.forward]. They take no message, so each is passed on when they return.
+// Its methods are for [connection.forward]. They return false, so that every message is passed on.
 type promptGate struct {
 	mu    sync.Mutex
 	opens time.Time
