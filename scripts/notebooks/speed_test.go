@@ -113,7 +113,10 @@ func BenchmarkCells(b *testing.B) {
 	base := startKernel(b, baseline, "fence")
 	python := startKernel(b, peerKernels, "python3")
 	ours.run(cellCase{code: speedSetup})
-	base.run(cellCase{code: runnerOff}, cellCase{code: speedSetup})
+	if baseline == checkoutKernel { // a release must run as its users have it
+		base.run(cellCase{code: runnerOff})
+	}
+	base.run(cellCase{code: speedSetup})
 	python.run(cellCase{code: fmt.Sprintf(pythonSetup, peers)})
 	round := 0
 	for _, c := range speedCases {
